@@ -6,6 +6,7 @@ export type {
   Illustration,
   NodeLabel,
   OwnFinding,
+  Review,
   Revision,
   Statement,
   UndeliveredMessage,

@@ -44,7 +44,7 @@ describe('Raft', () => {
 
   test('stays blocked after a second fault that it would tolerate', async () => {
     const user = (await open('raft')).cutOff(['c1']).wait(8).act({ do: 'crash', node: 'n5' })
-    expect(getLast(user)).toMatchObject({ kind: 'blocked', faults: [{ do: 'partition' }], isAnyway: true })
+    expect(getLast(user)).toMatchObject({ kind: 'blocked', faults: [{ do: 'partition' }], occursWithoutAction: true })
     expect(findRemark(user.answer, 'also')).toContain('“Tolerated”')
   })
 
@@ -118,7 +118,7 @@ test('a violation that a disabled rule causes is not hidden behind “tolerated�
   const user = (await open('paxos', {}, ['adopt-accepted'])).skew('n2')
   expect(getLast(user)).toMatchObject({
     kind: 'violation',
-    isAnyway: true,
+    occursWithoutAction: true,
     faults: [],
   })
   expect(findRemark(user.answer, 'contrast')).toContain('anyway')
@@ -147,7 +147,7 @@ describe('in a scenario', () => {
     expect(answer?.results.map(({ kind }) => kind)).toContain('tolerated')
     expect(answer?.results.at(-1)).toMatchObject({
       kind: 'lost-write',
-      isAnyway: true,
+      occursWithoutAction: true,
       faults: [{ do: 'partition' }, { do: 'heal' }],
     })
   })

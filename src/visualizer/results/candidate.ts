@@ -17,9 +17,9 @@ export interface Candidate extends Finding {
   /** The faults and repairs that cause it, once it has been blamed. */
   readonly faults: readonly Intervention[]
   /** True if it is due to the user's faults as a whole, and not found by the comparison for the newest one. */
-  readonly isInherited?: boolean
+  readonly isOfCombinedFaults?: boolean
   /** True if the run without only the action has it too, once it has been blamed. */
-  readonly isAnyway?: boolean
+  readonly occursWithoutAction?: boolean
   /** True if the protocol has chosen the kind. */
   readonly isNamed?: boolean
   /** True if the protocol's reasons do not apply to it. */

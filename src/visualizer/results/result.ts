@@ -96,7 +96,7 @@ export interface Result {
   /** The faults and repairs that cause it. */
   readonly faults: readonly Intervention[]
   /** True if the run without the edit has it too. */
-  readonly isAnyway: boolean
+  readonly occursWithoutAction: boolean
   /** One sentence, without the result's name. */
   readonly sentence: string
   /** The headline: the name and the sentence. A pending result has only its question. */

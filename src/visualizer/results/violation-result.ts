@@ -58,7 +58,7 @@ export function toViolationResult(verdict: Verdict, run: Run, moment: RunMoment)
     marks,
     check,
     faults: [],
-    isAnyway: false,
+    occursWithoutAction: false,
     isEnding: false,
     sentence,
     text: `${resultLabels[kind]}: ${sentence}`,

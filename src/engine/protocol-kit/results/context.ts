@@ -33,5 +33,5 @@ export const getDriftPpm = (node: NodeId, at: Micros, { run }: Context): number 
 export const getTarget = ({ action }: Context): NodeId | undefined => ('node' in action ? action.node : undefined)
 
 /** Returns true if the user's latest action is a skew or a drift. */
-export const isClockFault = ({ action, isRepair }: Context): boolean =>
-  !isRepair && (action.do === 'skew' || action.do === 'drift')
+export const isClockFault = ({ action, actionIsRepair }: Context): boolean =>
+  !actionIsRepair && (action.do === 'skew' || action.do === 'drift')

@@ -124,18 +124,18 @@ function findUndecided<S extends Decider>(rules: DecisionRules<S>, context: Cont
 
 /** Finds a decision that needs the action, although other nodes stay undecided. */
 function findNewDecision<S extends Decider>(rules: DecisionRules<S>, context: Context<S>): OwnFinding | undefined {
-  const { run, previous, isRepair, names } = context
+  const { run, previous, actionIsRepair, names } = context
   const note = findLastDecision(rules, getUndecided(rules, previous), run)
   if (!note) return undefined
 
-  const kind = isRepair ? 'recovered' : 'side-effect'
+  const kind = actionIsRepair ? 'recovered' : 'side-effect'
   const describe = () => `${names(note.node)} now decides, but ${names(...getUndecided(rules, run))} still cannot`
   return { kind, at: note.at, subject, nodes: [note.node], events: [note.id], describe }
 }
 
-function findFutileRestart({ run, from, isRepair, names }: Context): OwnFinding | undefined {
+function findFutileRestart({ run, from, actionIsRepair, names }: Context): OwnFinding | undefined {
   const restart = run.notes('staysOut').find(({ at }) => at === from)
-  if (!isRepair || !restart) return undefined
+  if (!actionIsRepair || !restart) return undefined
 
   const describe = () => ({
     text: `${names(restart.node)} cannot rejoin, because it lost its state and the algorithm has no recovery`,
@@ -145,17 +145,17 @@ function findFutileRestart({ run, from, isRepair, names }: Context): OwnFinding 
   return { kind: 'blocked', at: from, subject, nodes: [restart.node], events: [restart.id], describe, labels }
 }
 
-function findFinishedRun(agrees: boolean, nodes: readonly NodeId[], { from, isRepair }: Context): OwnFinding {
+function findFinishedRun(agrees: boolean, nodes: readonly NodeId[], { from, actionIsRepair }: Context): OwnFinding {
   const about = { at: from, subject, nodes }
   if (!agrees)
     return { ...about, kind: 'diverged', describe: () => 'the nodes still disagree, because a decision is final' }
 
   const describe = () => 'the running correct nodes have already decided, and a decision is final'
-  return { ...about, kind: isRepair ? 'unchanged' : 'tolerated', describe }
+  return { ...about, kind: actionIsRepair ? 'unchanged' : 'tolerated', describe }
 }
 
 function findAgreement<S extends Decider>(rules: DecisionRules<S>, last: Note, context: Context<S>): OwnFinding {
-  const { run, baseline, previous, isRepair, second, names, formatDuration } = context
+  const { run, baseline, previous, actionIsRepair, second, names, formatDuration } = context
   const { at } = last
   const correct = getCorrect(rules, run)
   const nodes = correct.map(({ id }) => id)
@@ -178,7 +178,7 @@ function findAgreement<S extends Decider>(rules: DecisionRules<S>, last: Note, c
     const labels = [{ text: `decided ${decision}`, detail: usual.length > 1 ? undefined : `instead of ${usual[0]}` }]
     return { ...about, kind: 'different-result', labels, describe: () => describe(`Without the fault, ${contrast}`) }
   }
-  if (isRepair) return { ...about, kind: 'recovered', describe: () => describe() }
+  if (actionIsRepair) return { ...about, kind: 'recovered', describe: () => describe() }
 
   const lateness = at - (findLastDecision(rules, nodes, previous)?.at ?? at)
   if (lateness < second) return { ...about, kind: 'tolerated', describe: () => describe() }

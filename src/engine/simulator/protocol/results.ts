@@ -49,8 +49,8 @@ export interface ResultRules<S = unknown, C = Config, N extends string = string>
   leaderTitle?(context: ResultContext<S, C, N>): string
   /** Returns what the comparison of requests, milestones, leaders, replicas, states and verdicts cannot see. */
   find?(context: ResultContext<S, C, N>): readonly (OwnFinding | undefined)[]
-  /** Revises a finding of that comparison before it is ranked. Returns `null` if it is no result of this algorithm. */
-  review?(finding: Finding<N>, context: ResultContext<S, C, N>): Revision | null | undefined
+  /** Revises a finding of that comparison before it is ranked. */
+  review?(finding: Finding<N>, context: ResultContext<S, C, N>): Review
   /**
    * Returns the algorithm's own sentence for a finding of that comparison that has been chosen. Returns `undefined`, and
    * so keeps the general sentence, unless the run shows what the reason claims.
@@ -155,7 +155,7 @@ export interface Finding<N extends string = string> extends Illustration {
   /** For a split brain that is over, how long it lasted. */
   readonly duration?: Micros | undefined
   /** True if the baseline has it too. */
-  readonly isUsual?: boolean
+  readonly occursInBaseline?: boolean
   /** Returns the protocol's words. It is called only if the finding is chosen. See `Statement` for `fact`. */
   readonly describe?: (fact: string) => Wording
 }
@@ -165,6 +165,9 @@ export interface OwnFinding
   extends Illustration, Pick<Finding, 'kind' | 'at' | 'subject' | 'nodes' | 'events' | 'request'> {
   readonly describe: () => Wording
 }
+
+/** `dismiss`: the finding is no result of this algorithm. Without a review, it stays as it is. */
+export type Review = Revision | 'dismiss' | undefined
 
 export type Revision = Illustration &
   Partial<Pick<Finding, 'kind' | 'at' | 'subject' | 'nodes' | 'events' | 'describe'>>
@@ -326,7 +329,7 @@ export interface ObservedRun<S = unknown, N extends string = string> {
 export interface ResultContext<S = unknown, C = Config, N extends string = string> {
   /** The user's latest fault or repair. Other faults may precede or follow it, so take facts from `run`. */
   readonly action: Intervention
-  readonly isRepair: boolean
+  readonly actionIsRepair: boolean
   /** The time of `action`. */
   readonly from: Micros
   readonly config: C

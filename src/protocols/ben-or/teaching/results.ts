@@ -48,7 +48,7 @@ export const results: ResultRules<State, Config, NoteName> = {
   },
 
   // `find` reports the undecided nodes.
-  review: ({ check }) => (check === 'termination' ? null : undefined),
+  review: ({ check }) => (check === 'termination' ? 'dismiss' : undefined),
 
   explain: (statement, context) =>
     statement.kind === 'violation' ? explainRuleOff(statement, RULE_REASONS, context) : undefined,
@@ -61,12 +61,12 @@ const RULE_REASONS = {
 }
 
 function explainAgreement(at: Micros, context: Context): string {
-  const { run, previous, config, isRepair } = context
+  const { run, previous, config, actionIsRepair } = context
   if (isClockFault(context)) return clocks()
 
   const { length } = run.serversAt(at)
   const quorum = getQuorumSize(length, config)
-  const isUnblocked = isRepair && previous.notes('decides').length < run.notes('decides').length
+  const isUnblocked = actionIsRepair && previous.notes('decides').length < run.notes('decides').length
   if (isUnblocked) return `the delayed messages arrive, so each phase gets the ${quorum} that it needs`
 
   const ignored = findNoteAtCopy(context, 'ignoresMessage')

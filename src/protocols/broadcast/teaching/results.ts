@@ -36,6 +36,7 @@ import {
   type OwnFinding,
   type ResultContext,
   type ResultRules,
+  type Review,
   type Revision,
   type Statement,
   type UndeliveredMessage,
@@ -85,14 +86,14 @@ export const results: ResultRules<State, Config, NoteName> = {
   review(finding, context) {
     const { kind, check, what } = finding
     if (check) return reviewCheck(finding, context)
-    if (kind === 'delayed') return findHeldBack(context)?.kind === 'delayed' ? null : undefined
+    if (kind === 'delayed') return findHeldBack(context)?.kind === 'delayed' ? 'dismiss' : undefined
     // `find` reports the missing deliveries. A node’s state only says whether it holds back a message.
-    if (what.is === 'noOutput' || 'state' in (what.is === 'shifted' ? what.work : what)) return null
+    if (what.is === 'noOutput' || 'state' in (what.is === 'shifted' ? what.work : what)) return 'dismiss'
     // A new partition can free the messages that an earlier one has held back.
     if (kind === 'different-result') return { describe: (fact) => `${fact}, which does not happen without this change` }
 
     const isHarmless = kind === 'tolerated' || kind === 'recovered'
-    return isHarmless && getMissing(getAffectedBroadcasts(context), context).length > 0 ? null : undefined
+    return isHarmless && getMissing(getAffectedBroadcasts(context), context).length > 0 ? 'dismiss' : undefined
   },
 
   explain(statement, context) {
@@ -118,7 +119,7 @@ const getKnownBroadcasts = (at: Micros, { run }: Context): readonly Broadcast[] 
 
 /** Returns the broadcasts with which a node deals after the action. After a repair, also those that a node lacked. */
 function getAffectedBroadcasts(context: Context): readonly Broadcast[] {
-  const { run, from, isRepair } = context
+  const { run, from, actionIsRepair } = context
   const texts = new Set<unknown>([
     ...run.notes('broadcasts', ...DELIVERY_NOTES).map(({ values }) => values['text']),
     ...run.events.map((event) => 'message' in event && 'text' in event.message && event.message.text),
@@ -126,7 +127,7 @@ function getAffectedBroadcasts(context: Context): readonly Broadcast[] {
   ])
   const wasPending = (broadcast: Broadcast) =>
     getRunningServers(from, context).some((node) =>
-      isRepair ? !hasDelivered(node, broadcast) : node.context.queue.some((entry) => isSame(entry, broadcast)),
+      actionIsRepair ? !hasDelivered(node, broadcast) : node.context.queue.some((entry) => isSame(entry, broadcast)),
     )
   return getKnownBroadcasts(run.to, context)
     .filter((broadcast, i, all) => all.findIndex((other) => isSame(other, broadcast)) === i)
@@ -179,12 +180,12 @@ const reordersSenders = ({ config, action }: Context): boolean =>
   config.order === 'fifo' && config.rules['next-from-sender'] && (action.do === 'hold' || action.do === 'slowLink')
 
 /** The checks that fail at the end of a run are about missing deliveries, which `find` reports. */
-function reviewCheck(finding: Finding, context: Context): Revision | null | undefined {
+function reviewCheck(finding: Finding, context: Context): Review {
   const { kind, check } = finding
-  if (check === 'agreement' || check === 'uniform-agreement') return reviewDisagreement(finding, context) ?? null
+  if (check === 'agreement' || check === 'uniform-agreement') return reviewDisagreement(finding, context) ?? 'dismiss'
   if (check === 'causal-order' && reordersSenders(context))
     return { kind: 'violation', describe: (fact) => `${fact}: FIFO order holds only per sender` }
-  return kind === 'violation' && isClaimed(check, context.config) ? undefined : null
+  return kind === 'violation' && isClaimed(check, context.config) ? undefined : 'dismiss'
 }
 
 /** Finds a message that only some nodes deliver because a node has crashed, if no node is waiting. */
@@ -591,7 +592,7 @@ function explainRelayDelay({ fact, note, at }: Statement, context: Context): str
 
 /** The milestones report a delivery that is later than without the action. */
 function findDelivered(context: Context): OwnFinding | undefined {
-  const { run, from, isRepair } = context
+  const { run, from, actionIsRepair } = context
   const nodes = getRunningServers(run.to, context).map(({ id }) => id)
   if (nodes.length === 0) {
     const describe = () => 'no node is left running that could broadcast'
@@ -604,7 +605,7 @@ function findDelivered(context: Context): OwnFinding | undefined {
     getDeliveries(sent).some(({ node, at }) =>
       getDeliveries(sent, context.previous).every((usual) => usual.node !== node || usual.at > at),
     )
-  const broadcasts = getAffectedBroadcasts(context).filter((sent) => !isRepair || needsRepair(sent))
+  const broadcasts = getAffectedBroadcasts(context).filter((sent) => !actionIsRepair || needsRepair(sent))
   const hit = context.delayed ?? getDropped(context) ?? getCopy(context)
   const broadcast =
     broadcasts.find((candidate) => hit && isAbout(candidate, hit)) ??
@@ -617,7 +618,7 @@ function findDelivered(context: Context): OwnFinding | undefined {
   const at = Math.max(from, ...evidence.map((event) => event?.at ?? from))
   const describe = () => describeDelivered(broadcast, nodes, at, context)
   return {
-    kind: isRepair ? 'recovered' : 'tolerated',
+    kind: actionIsRepair ? 'recovered' : 'tolerated',
     at,
     subject: toSubject(broadcast),
     nodes,
@@ -628,10 +629,10 @@ function findDelivered(context: Context): OwnFinding | undefined {
 
 /** Finds the deliveries that a repair makes possible, although another fault still blocks some nodes. */
 function findUnblocked(context: Context): OwnFinding | undefined {
-  const { run, previous, isRepair, names } = context
+  const { run, previous, actionIsRepair, names } = context
   const isNew = ({ node, note, values }: Note) =>
     previous.notes(note).every((usual) => usual.node !== node || usual.values['text'] !== values['text'])
-  const delivery = isRepair ? run.notes(...DELIVERY_NOTES).find(isNew) : undefined
+  const delivery = actionIsRepair ? run.notes(...DELIVERY_NOTES).find(isNew) : undefined
   if (!delivery) return undefined
 
   const { id, node, at } = delivery
@@ -663,11 +664,11 @@ const LATER_TIMESTAMP = 'any later timestamp from a node replaces its missing AC
 const STRICT_VARIANT = 'Some textbooks require an ACK from every node, so their version would wait for it'
 
 function explainHarmlessMessage(broadcast: Broadcast, ids: readonly NodeId[], at: Micros, context: Context) {
-  const { history, config, delayed, from, isRepair } = context
+  const { history, config, delayed, from, actionIsRepair } = context
   const hasWaited = history.late.some(
     (late) => isAbout(broadcast, late) && late.sentAt <= from && late.arrivedAt >= from && late.arrivedAt <= at,
   )
-  if (isRepair)
+  if (actionIsRepair)
     return hasWaited ? 'the messages were only delayed, and the algorithm waits without a timeout' : undefined
   if (findNoteAtCopy(context, 'discards', 'ignores'))
     return 'a node recognizes a duplicate by the message’s id and ignores it'

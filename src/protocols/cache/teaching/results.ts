@@ -58,9 +58,9 @@ export const results: ResultRules<State, Config, NoteName> = {
   review(finding, context) {
     // Without a TTL, any other read only overlaps a delayed write.
     if (finding.what.is === 'otherValue' && context.config.mode !== 'ttl' && !outlivesLease(finding, context))
-      return null
+      return 'dismiss'
     if (missesAcknowledgedWrite(finding, context)) return { kind: 'stale-read' }
-    return isCutOffBesideLeaseWait(finding, context) ? null : undefined
+    return isCutOffBesideLeaseWait(finding, context) ? 'dismiss' : undefined
   },
 
   explain(statement, context) {
@@ -370,7 +370,7 @@ const WRITE_NEEDS = {
 
 function explainSuccess(statement: Statement, context: Context): string | undefined {
   const { fact, request } = statement
-  const { config, isRepair, delayed } = context
+  const { config, actionIsRepair, delayed } = context
   if (request?.outcome !== 'ok' || delayed) return undefined
   if (request.op.op === 'read') return explainRead(statement, context)
 
@@ -382,5 +382,5 @@ function explainSuccess(statement: Statement, context: Context): string | undefi
 
   const needs = WRITE_NEEDS[config.rules['wait-for-holders'] || config.mode === 'look-aside' ? config.mode : 'ttl']
   const passesTarget = arrivals.some(({ node }) => node === getTarget(context))
-  return because(fact, isRepair || passesTarget ? `it reached ${needs}` : `a write needs only ${needs}`)
+  return because(fact, actionIsRepair || passesTarget ? `it reached ${needs}` : `a write needs only ${needs}`)
 }

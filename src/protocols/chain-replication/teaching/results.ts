@@ -58,7 +58,7 @@ export const results: ResultRules<State, Config, NoteName> = {
   review(finding, context) {
     const { kind, what, at, nodes } = finding
     // A server that restarts with an old configuration only believes that it is the head.
-    if (what.is === 'takeover' && getChain(at, context).chain[0] !== nodes[0]) return null
+    if (what.is === 'takeover' && getChain(at, context).chain[0] !== nodes[0]) return 'dismiss'
     if (kind === 'violation') return reviewOldTail(finding, context)
     return kind === 'recovered' && what.is !== 'stepDown' ? reviewRejoin(finding, context) : undefined
   },
@@ -129,11 +129,11 @@ const describeRemovalCause = (note: Note, context: Context) =>
 
 /** Finds the removal of a running server, or else a repair of the chain, which no request may show. */
 function findRemoval(context: Context): OwnFinding | undefined {
-  const { isRepair, names } = context
+  const { actionIsRepair, names } = context
   const isRunning = (note: Note) => getRunningServers(note.at, context).some(({ id }) => id === getPeer(note))
   const removals = getNewNotes(context, 'removes')
   const removal = removals.find(isRunning) ?? removals[0]
-  if (!removal || isRepair) return undefined
+  if (!removal || actionIsRepair) return undefined
 
   const { id, at } = removal
   const peer = getPeer(removal)

@@ -175,7 +175,7 @@ function reviewLateSnapshot({ request }: Finding, context: Context): Revision | 
   }
   const labels = [{ text: 'got the snapshot late' }]
   return {
-    kind: context.isRepair ? 'recovered' : 'delayed',
+    kind: context.actionIsRepair ? 'recovered' : 'delayed',
     at,
     subject: { type: 'snapshot' },
     nodes: [request.client],

@@ -35,14 +35,15 @@ export const results: ResultRules<State, Config, NoteName> = {
 
   find(context) {
     const skips = getTrueLinks(context.run.to, context).flatMap((link) => findSkip(link, context) ?? [])
-    if (context.isRepair) return skips.length > 0 ? [...skips, findCorrectedPointer(context)] : [findWholeRing(context)]
+    if (context.actionIsRepair)
+      return skips.length > 0 ? [...skips, findCorrectedPointer(context)] : [findWholeRing(context)]
     return [...skips, findClosedGap(context) ?? findFalseSuspicion(context)]
   },
 
   review({ kind, what, request }) {
     // The other states only tell which response a peer is waiting for.
     const isStuck = what.is === 'stateEntered' && what.state === 'stuck'
-    return kind === 'side-effect' && !request && !isStuck ? null : undefined
+    return kind === 'side-effect' && !request && !isStuck ? 'dismiss' : undefined
   },
 
   explain(statement, context) {

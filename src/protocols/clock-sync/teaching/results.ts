@@ -58,7 +58,8 @@ export const results: ResultRules<State, Config, NoteName> = {
   },
 
   // A step sets a fast clock back in runs without faults too.
-  review: ({ check }, { config }) => (check === 'never-backwards' && config.correction === 'step' ? null : undefined),
+  review: ({ check }, { config }) =>
+    check === 'never-backwards' && config.correction === 'step' ? 'dismiss' : undefined,
 
   explain(statement, context) {
     const fact = `${context.names(...statement.nodes)} computes a wrong time`
@@ -206,10 +207,10 @@ function findCutOff(context: Context): OwnFinding | undefined {
 }
 
 function findUnusedLink(context: Context): OwnFinding | undefined {
-  const { from, isRepair, names } = context
+  const { from, actionIsRepair, names } = context
   const server = getServer(context)
   const ends = getLinkEnds(context)
-  if (isRepair || ends.length < 2 || ends.includes(server)) return undefined
+  if (actionIsRepair || ends.length < 2 || ends.includes(server)) return undefined
 
   const describe = () =>
     `${names(...ends)} exchange messages only with ${names(server)}, so the algorithm does not use their link`
@@ -217,9 +218,9 @@ function findUnusedLink(context: Context): OwnFinding | undefined {
 }
 
 function findLostMessage(context: Context): OwnFinding | undefined {
-  const { previous, isRepair, names } = context
+  const { previous, actionIsRepair, names } = context
   const lost = getNewLosses(context).find(({ why }) => why === 'dropped' || why === 'lost')
-  if (!lost || isRepair) return undefined
+  if (!lost || actionIsRepair) return undefined
 
   const client = getClient(lost, context)
   if (!isSynchronizedAfter(client, lost.sentAt, { ...context, run: previous })) return undefined
@@ -238,7 +239,7 @@ const findInStep = ({ step }: Pick<Note, 'step'>, { run }: Context, ...names: re
   run.notes(...names).find((note) => note.step === step)
 
 function findExchange(context: Context): OwnFinding | undefined {
-  const { action, from, isRepair, names } = context
+  const { action, from, actionIsRepair, names } = context
   if (action.do === 'crash' || action.do === 'pause') {
     const describe = () =>
       `each client synchronizes with the time server on its own, so no other clock depends on ${names(action.node)}`
@@ -251,7 +252,7 @@ function findExchange(context: Context): OwnFinding | undefined {
   const sample = findFirstSample(context)
   if (found || !sample) return found
   if (isClockFault(context)) return findChangedClock(sample, context)
-  if (isRepair) return toFinding('recovered', sample, () => describeRecovery(sample, context))
+  if (actionIsRepair) return toFinding('recovered', sample, () => describeRecovery(sample, context))
 
   // The filter may keep the sample of an exchange that was under way, and whose response already took the slow link.
   const asymmetry = findAsymmetry(findUsedSample(sample, context), context)
@@ -307,9 +308,9 @@ const getOffsetSize = ({ values }: Note): number => Number(String(values['offset
 
 /** Returns the first sample that the action can have affected. After a repair, it is of a client that gains samples. */
 function findFirstSample(context: Context): Note | undefined {
-  const { run, previous, isRepair } = context
+  const { run, previous, actionIsRepair } = context
   const all = run.notes(...SAMPLE_NOTES)
-  const gained = isRepair ? getNewNotes({ ...context, baseline: previous }, ...SAMPLE_NOTES) : all
+  const gained = actionIsRepair ? getNewNotes({ ...context, baseline: previous }, ...SAMPLE_NOTES) : all
   const involved = [...getLinkEnds(context), getTarget(context), gained[0]?.node]
   const client = involved.find((id) => id !== undefined && id !== getServer(context))
 
@@ -433,7 +434,7 @@ function describeAverage(end: Note, context: Context): string {
 }
 
 function findRound(context: Context): OwnFinding | undefined {
-  const { run, isRepair, names, config } = context
+  const { run, actionIsRepair, names, config } = context
   const [start] = run.notes('polls')
   const rounds = run.notes('averages').filter(({ id }) => start && id > start.id)
   if (isClockFault(context)) return findChangedReading(rounds, context)
@@ -456,7 +457,7 @@ function findRound(context: Context): OwnFinding | undefined {
     missing.length > 0
       ? because(`${describeAverage(end, context)} without ${names(...missing)}`, limit)
       : `${describeAverage(end, context)} and sends each node its adjustment, because every node responded in this round`
-  return findIgnoredCopy(context) ?? toFinding(isRepair ? 'recovered' : 'tolerated', end, describe)
+  return findIgnoredCopy(context) ?? toFinding(actionIsRepair ? 'recovered' : 'tolerated', end, describe)
 }
 
 function findChangedReading(rounds: readonly Note[], context: Context): OwnFinding | undefined {

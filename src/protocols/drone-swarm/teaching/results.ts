@@ -30,7 +30,7 @@ export const results: ResultRules<State, Config, NoteName> = {
       : 'each drone times its lease on its own clock, and no lease expires noticeably sooner because of this fault',
 
   find(context) {
-    if (context.isRepair) return [findNewOrder(context)]
+    if (context.actionIsRepair) return [findNewOrder(context)]
     return [findExpiry(context) ?? findReplacedOrder(context) ?? findRenewal(context)]
   },
 }

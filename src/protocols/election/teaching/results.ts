@@ -21,6 +21,7 @@ import {
   type OwnFinding,
   type ResultContext,
   type ResultRules,
+  type Review,
   type Revision,
   type Statement,
   type UndeliveredMessage,
@@ -76,11 +77,11 @@ export const results: ResultRules<State, Config, NoteName> = {
 
   review(finding, context) {
     const { kind, check, what } = finding
-    if (kind === 'failover') return isFailover(finding, context) ? reviewRivalry(finding, context) : null
+    if (kind === 'failover') return isFailover(finding, context) ? reviewRivalry(finding, context) : 'dismiss'
     if (check === 'same-coordinator') return reviewDisagreement(finding, context)
     // `find` reports how the election ends. Each node learns of it in its own way, and some several times.
-    if (what.is === 'output' || what.is === 'noOutput' || what.is === 'stateMissed') return null
-    if (what.is === 'stepDown' && kind === 'recovered' && findAgreedWinner(context.run.to, context)) return null
+    if (what.is === 'output' || what.is === 'noOutput' || what.is === 'stateMissed') return 'dismiss'
+    if (what.is === 'stepDown' && kind === 'recovered' && findAgreedWinner(context.run.to, context)) return 'dismiss'
     return check === 'election-terminates' ? reviewCircling(finding, context) : undefined
   },
 
@@ -170,7 +171,7 @@ function describeNoResponse(note: Note, peer: NodeId, requests: readonly string[
 
 /** Returns why the latest winner has left out the higher id among the statement's nodes. */
 function describeFalseSuspicion(
-  { at, nodes, isUsual }: Pick<Finding, 'at' | 'nodes' | 'isUsual'>,
+  { at, nodes, occursInBaseline }: Pick<Finding, 'at' | 'nodes' | 'occursInBaseline'>,
   context: Context,
 ): string | undefined {
   const { run, history, config } = context
@@ -187,7 +188,8 @@ function describeFalseSuspicion(
   if (!suspicion) return undefined
 
   // A message that the action has stopped is no cause of what happens without the action too.
-  const hidesCause = isUsual && !context.isRepair && getNewLosses(context).some((lost) => lost.at <= win.at)
+  const hidesCause =
+    occursInBaseline && !context.actionIsRepair && getNewLosses(context).some((lost) => lost.at <= win.at)
   return suspicion.cause && !hidesCause ? `${suspicion.reason}: ${suspicion.cause}` : suspicion.reason
 }
 
@@ -249,8 +251,8 @@ function explainRivals(statement: Statement, context: Context): string {
 
 /** Finds a node that the fault adds to the coordinators of a split brain, which the checker has reported already. */
 function findFurtherRival(context: Context): OwnFinding | undefined {
-  const { run, previous, from, isRepair, names } = context
-  if (isRepair || getCoordinators(from, context).length < 2) return undefined
+  const { run, previous, from, actionIsRepair, names } = context
+  if (actionIsRepair || getCoordinators(from, context).length < 2) return undefined
 
   const usual = getCoordinators(previous.to, { ...context, run: previous })
   const rivals = getCoordinators(run.to, context)
@@ -295,8 +297,8 @@ function findMissedAnnouncement(context: Context): OwnFinding | undefined {
   return { kind: 'diverged', at: lost.at, subject, nodes: [lost.to], events: [lost.send], describe, labels }
 }
 
-function reviewDisagreement({ nodes }: Finding, context: Context): Revision | null {
-  if (hasUsualWinners(context.baseline, context)) return null
+function reviewDisagreement({ nodes }: Finding, context: Context): Review {
+  if (hasUsualWinners(context.baseline, context)) return 'dismiss'
 
   const describe = () =>
     `${context.names(...nodes)} follow different coordinators, because each node believes the last announcement that it sent or received`
@@ -314,10 +316,10 @@ function explainViolation(statement: Statement, context: Context): string {
 // Another node wins, or wins later
 
 function isFailover({ what, nodes }: Finding, context: Context): boolean {
-  const { run, isRepair } = context
+  const { run, actionIsRepair } = context
   // Every election makes the winner give up its role, and take it again.
   const isReelection = what.is === 'takeover' && nodes.includes(what.former)
-  const isRecovery = isRepair && findAgreedWinner(run.to, context) !== undefined
+  const isRecovery = actionIsRepair && findAgreedWinner(run.to, context) !== undefined
   const isSplitBrain = getCoordinators(run.to, context).length > 1
   return !isReelection && !isRecovery && !isSplitBrain
 }
@@ -369,11 +371,11 @@ function explainTimeout({ fact, at, note: result }: Statement, context: Context)
 // The election does not end
 
 /** Keeps only the verdict about an id that a node has sent past its owner. `find` reports the nodes that wait. */
-function reviewCircling({ at, nodes: [sender, owner = ''] }: Finding, context: Context): Revision | null {
+function reviewCircling({ at, nodes: [sender, owner = ''] }: Finding, context: Context): Review {
   const isSkipped = context.run
     .serversAt(at)
     .some(({ id, context: node }) => id === sender && node.suspects.includes(owner))
-  if (!isSkipped || context.config.algorithm === 'bully' || context.config.discardSuspected) return null
+  if (!isSkipped || context.config.algorithm === 'bully' || context.config.discardSuspected) return 'dismiss'
 
   const name = context.names(owner)
   const text = `the ring skips ${name}, so a message with ${name}’s id keeps circling`
@@ -482,7 +484,7 @@ function findUnnoticedCrash({ run, previous, action, config, from, names }: Cont
 
 /** The milestones report an election that ends later than without the action. */
 function findAgreement(context: Context): OwnFinding | undefined {
-  const { run, from, isRepair, names } = context
+  const { run, from, actionIsRepair, names } = context
   const winner = findAgreedWinner(run.to, context)?.id
   const last = run.notes(...DECIDING_NOTES).at(-1)
   const [lost] = getNewLosses(context)
@@ -500,7 +502,7 @@ function findAgreement(context: Context): OwnFinding | undefined {
   }
   const at = Math.max(from, last?.at ?? from, lost?.at ?? from)
   return {
-    kind: isRepair ? 'recovered' : 'tolerated',
+    kind: actionIsRepair ? 'recovered' : 'tolerated',
     at,
     subject,
     nodes: [winner],
@@ -511,12 +513,12 @@ function findAgreement(context: Context): OwnFinding | undefined {
 
 /** Describes the election in which a message was lost or delayed, if a restart then begins another election. */
 function explainLossBeforeRestart(context: Context): string | undefined {
-  const { run, isRepair, names } = context
+  const { run, actionIsRepair, names } = context
   const [restart] = run.notes('recovers')
   const lost =
     restart && [...getNewLosses(context), ...run.late].find(({ at, why }) => at < restart.at && why !== 'refused')
   const winner = lost && findAgreedWinner(restart.at - 1, context)
-  if (isRepair || !winner) return undefined
+  if (actionIsRepair || !winner) return undefined
 
   return `${describeLoss(lost, context)}, but every running node still elected ${names(winner.id)} before ${names(restart.node)} restarted`
 }
@@ -538,12 +540,12 @@ function explainRing(context: Context): string | undefined {
 }
 
 function explainBully(winner: NodeId, context: Context): string | undefined {
-  const { run, from, isRepair, names } = context
+  const { run, from, actionIsRepair, names } = context
   const restart = run.notes('recovers').at(-1)
   if (restart) return `${names(restart.node)} starts an election when it restarts`
 
   const deposed = getCoordinators(from, context).find((id) => id !== winner && isRunningAtEnd(id, context))
-  if (deposed && isRepair) return `${names(deposed)} steps down when a higher id announces itself`
+  if (deposed && actionIsRepair) return `${names(deposed)} steps down when a higher id announces itself`
 
   const accepters = run.notes('accepts').flatMap(({ node, values }) => (values['from'] === winner ? node : []))
   const isAnnounced =

@@ -32,7 +32,7 @@ export const results: ResultRules<State, Config, NoteName> = {
   },
 
   // Any fault changes who informs whom, and when. `find` compares where the rumors arrive.
-  review: ({ kind, request }) => (kind === 'side-effect' && !request ? null : undefined),
+  review: ({ kind, request }) => (kind === 'side-effect' && !request ? 'dismiss' : undefined),
 }
 
 const knows = ({ context }: NodeState<State>, rumor: string): boolean => context.disk.known.includes(rumor)
@@ -123,7 +123,7 @@ function findStoppedExchange(rumor: string, lacking: readonly NodeId[], context:
 
 /** Finds the end of the spreading, if every running node gets the rumors that it gets in the baseline. */
 function findSpread(context: Context): OwnFinding | undefined {
-  const { run, baseline, isRepair } = context
+  const { run, baseline, actionIsRepair } = context
   const missesNone = (rumor: string) => {
     const usual = getLacking(rumor, run.to, { ...context, run: baseline })
     return getLacking(rumor, run.to, context).every((id) => usual.includes(id))
@@ -133,9 +133,13 @@ function findSpread(context: Context): OwnFinding | undefined {
 
   const rumor = String(last.values['name'])
   const about = { at: last.at, subject: { type: 'rumor', id: rumor }, nodes: [], events: [last.id] }
-  const lateness = isRepair ? 0 : getLateness(last, context)
+  const lateness = actionIsRepair ? 0 : getLateness(last, context)
   if (lateness < context.second)
-    return { ...about, kind: isRepair ? 'recovered' : 'tolerated', describe: () => describeSpread(last.at, context) }
+    return {
+      ...about,
+      kind: actionIsRepair ? 'recovered' : 'tolerated',
+      describe: () => describeSpread(last.at, context),
+    }
 
   const describe = () =>
     `gossip with random peers still spreads ${rumor}, but takes ${context.formatDuration(lateness)} longer than without this fault`
@@ -154,7 +158,7 @@ function describeSpread(at: Micros, context: Context): Wording {
   const text =
     'all running nodes have the same rumors, because nodes gossip with random peers, so a rumor can take any working path'
   const remark = 'This version spreads a rumor forever, whereas the paper’s rumor mongering stops and can miss a node'
-  return context.isRepair && context.config.losesInterest === 'never' ? { text, remark } : text
+  return context.actionIsRepair && context.config.losesInterest === 'never' ? { text, remark } : text
 }
 
 /** Returns how much later a rumor reaches its last node, if that node gets it without the action too. */

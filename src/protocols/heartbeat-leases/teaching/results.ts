@@ -45,7 +45,7 @@ export const results: ResultRules<State, Config, NoteName> = {
   find(context) {
     const harm = [findDeclaration(context), findHandover(context) ?? findExpiry(context)]
     const outage = harm.some(Boolean) ? undefined : findStoppedMonitor(context)
-    if (context.isRepair) return [...harm, outage, findRecovery(context)]
+    if (context.actionIsRepair) return [...harm, outage, findRecovery(context)]
     if (outage) return [outage]
 
     return harm.some(Boolean)
@@ -54,7 +54,7 @@ export const results: ResultRules<State, Config, NoteName> = {
   },
 
   // The times of heartbeats and the amount of work differ after any fault.
-  review: ({ what }) => (what.is === 'otherData' ? null : undefined),
+  review: ({ what }) => (what.is === 'otherData' ? 'dismiss' : undefined),
 
   explain(statement, context) {
     if (statement.check === 'one-owner-per-task')
@@ -151,7 +151,7 @@ function findDeclaration(context: Context): OwnFinding | undefined {
 }
 
 function findHandover(context: Context): OwnFinding | undefined {
-  const { baseline, previous, history, config, isRepair, names } = context
+  const { baseline, previous, history, config, actionIsRepair, names } = context
   const [note] = getNotesMissingFrom(baseline, context, 'handsOver')
   if (!note) return undefined
 
@@ -168,7 +168,7 @@ function findHandover(context: Context): OwnFinding | undefined {
 
   // Taking a task from a running worker is no recovery.
   const isOwnerRunning = getRunningServers(note.at, context).some(({ id }) => id === old)
-  const needsRepair = isRepair && !isOwnerRunning && previous.notes('handsOver').length === 0
+  const needsRepair = actionIsRepair && !isOwnerRunning && previous.notes('handsOver').length === 0
   const labels = [
     { nodes: [next], text: `was given task ${note.values['task']}` },
     { nodes: [old], text: 'declared dead' },
@@ -177,13 +177,13 @@ function findHandover(context: Context): OwnFinding | undefined {
 }
 
 function findExpiry(context: Context): OwnFinding | undefined {
-  const { run, history, baseline, isRepair, names } = context
+  const { run, history, baseline, actionIsRepair, names } = context
   const [expiry] = getNotesMissingFrom(baseline, context, 'leaseOver')
   if (!expiry) return undefined
 
   const isOfTask = ({ values }: Note) => values['task'] === expiry.values['task']
   const resumption = run.notes('takesTask').find((note) => isOfTask(note) && note.id > expiry.id)
-  if (resumption && isRepair) return undefined
+  if (resumption && actionIsRepair) return undefined
 
   const describe = () => {
     const cause = describeMissedRenewal(expiry, context)

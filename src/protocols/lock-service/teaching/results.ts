@@ -44,7 +44,7 @@ export const results: ResultRules<ServerState, Config, NoteName> = {
 
   review(finding, context) {
     if (!['blocked', 'rejected', 'outcome-unknown'].includes(finding.kind)) return undefined
-    return isOfStoppedHolder(finding, context) ? null : reviewFailure(finding, context)
+    return isOfStoppedHolder(finding, context) ? 'dismiss' : reviewFailure(finding, context)
   },
 
   explain(statement, context) {
@@ -120,10 +120,10 @@ function findOutage(context: Context): OwnFinding | undefined {
 const LONG_WAIT_SECONDS = 20
 
 function findLostAcquire(context: Context): OwnFinding | undefined {
-  const { history, from, isRepair, config, second, names, formatDuration } = context
+  const { history, from, actionIsRepair, config, second, names, formatDuration } = context
   const interval = msToMicros(Number(config['askAgainMs']))
   const lost = history.undelivered.findLast(({ message, at }) => message.type === 'acquire' && at < from)
-  if (!isRepair || !lost || lost.at + interval < from + LONG_WAIT_SECONDS * second) return undefined
+  if (!actionIsRepair || !lost || lost.at + interval < from + LONG_WAIT_SECONDS * second) return undefined
   if (getTask(lost.from, from, context)?.op.id !== getField(lost.message, 'id')) return undefined
 
   const client = names(lost.from)
@@ -136,7 +136,7 @@ function findLostAcquire(context: Context): OwnFinding | undefined {
 
 function findExpiry(context: Context): OwnFinding | undefined {
   const note = findNewNote(context, ...EXPIRY_NOTES)
-  if (!note || note.note === 'ranOutEarly' || context.isRepair || isClockFault(context)) return undefined
+  if (!note || note.note === 'ranOutEarly' || context.actionIsRepair || isClockFault(context)) return undefined
 
   const holder = getClient(note)
   const isHolderRunning = isRunning(holder, note.at, context)
@@ -281,7 +281,7 @@ function reviewFailure(finding: Finding, context: Context): Revision | undefined
   const client = names(request.client)
   const need = NEEDS[lost.message.type]
   if (need) {
-    const isFinal = context.isRepair && ['fetch', 'contents'].includes(lost.message.type)
+    const isFinal = context.actionIsRepair && ['fetch', 'contents'].includes(lost.message.type)
     const describe = () => ({
       text: `${client}’s ${formatRequest(request)} makes no progress: ${need}, but ${describeLossCause(lost, context)}`,
       remark: isFinal ? `${client} asks the storage only once` : undefined,

@@ -62,7 +62,7 @@ export const results: ResultRules<State, Config, NoteName> = {
 
   review({ check }, context) {
     if (check !== 'every-transaction-ends') return undefined
-    return getBlocks(context.run.to, context).length > 0 || findLostTransaction(context) ? null : undefined
+    return getBlocks(context.run.to, context).length > 0 || findLostTransaction(context) ? 'dismiss' : undefined
   },
 
   explain(statement, context) {
@@ -182,8 +182,8 @@ function explainForgotten({ at }: Statement, { run, names }: Context): Wording |
 const locateNote = (note: Note) => aboutEvent(note, { type: 'transaction', id: getTxn(note) })
 
 function findCommit(context: Context): OwnFinding | undefined {
-  const { run, previous, isRepair } = context
-  if (isRepair) return findRecoveredCommit(context)
+  const { run, previous, actionIsRepair } = context
+  if (actionIsRepair) return findRecoveredCommit(context)
   if (run.notes('commits').length !== previous.notes('commits').length) return findOtherCommit(context)
   return findDelayedCommit(context) ?? findNewAbort(context) ?? findToleratedCommit(context)
 }

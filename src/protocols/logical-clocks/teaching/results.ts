@@ -58,7 +58,7 @@ export const results: ResultRules<State, Config, NoteName> = {
   },
 
   // `find` reports an orphan.
-  review: ({ check }) => (check === 'no-orphans' ? null : undefined),
+  review: ({ check }) => (check === 'no-orphans' ? 'dismiss' : undefined),
 
   explain: (statement, context) => (statement.kind === 'violation' ? explainViolation(statement, context) : undefined),
 }
@@ -77,7 +77,7 @@ function explainViolation(statement: Statement, context: Context): Wording {
   return { text, remark: statement.fact }
 }
 
-const getHarmlessKind = ({ isRepair }: Context) => (isRepair ? 'recovered' : 'tolerated')
+const getHarmlessKind = ({ actionIsRepair }: Context) => (actionIsRepair ? 'recovered' : 'tolerated')
 
 const getProcessEvents = (node: NodeId, at: Micros, run: Context['run']) =>
   run.serversAt(at).find(({ id }) => id === node)?.context.disk.events ?? []
@@ -92,7 +92,7 @@ const aboutRecovery = (node: NodeId, at: Micros) => ({ at, subject: { type: 'rec
 // Timestamps and cuts
 
 function findMessageResult(context: Context): OwnFinding | undefined {
-  const { run, from, isRepair } = context
+  const { run, from, actionIsRepair } = context
   if (getRunningServers(run.to, context).length === 0) {
     const describe = () => 'no process is left running that could execute an event'
     return { kind: 'blocked', at: from, subject: { type: 'process' }, nodes: [], describe }
@@ -102,7 +102,7 @@ function findMessageResult(context: Context): OwnFinding | undefined {
   if (isClockFault(context))
     return receipt && { ...aboutNote(receipt), kind: 'tolerated', describe: () => clocks(context) }
 
-  const missing = isRepair && receipt ? undefined : findMissingMessage(context)
+  const missing = actionIsRepair && receipt ? undefined : findMissingMessage(context)
   if (missing || !receipt) return missing
 
   const kind = getHarmlessKind(context)
@@ -112,7 +112,7 @@ function findMessageResult(context: Context): OwnFinding | undefined {
 }
 
 function findMissingMessage(context: Context): OwnFinding | undefined {
-  const losses = context.isRepair ? context.run.undelivered : getNewLosses(context)
+  const losses = context.actionIsRepair ? context.run.undelivered : getNewLosses(context)
   const lost = losses.find(({ message }) => message.type === 'msg')
   const message = lost?.message as Message | undefined
   if (!lost || message?.type !== 'msg') return undefined
@@ -162,12 +162,12 @@ function describeReceipt(receipt: Note, context: Context): Wording {
 
 /** Returns why the action does no harm to a receipt. */
 function describeRule(receipt: Note, context: Context): string | undefined {
-  const { run, previous, action, config, isRepair, names } = context
+  const { run, previous, action, config, actionIsRepair, names } = context
   const usual = previous.notes(receipt.note).find(({ values }) => values['message'] === receipt.values['message'])
   const isRepeated = findNoteAtCopy(context, ...RECEIPT_NOTES) !== undefined
   const isLate = usual !== undefined && usual.at < receipt.at
 
-  if (!isRepair && !isLate && !isRepeated) {
+  if (!actionIsRepair && !isLate && !isRepeated) {
     const stopsNone = getNewLosses(context).length === 0 && run.late.length <= previous.late.length
     return stopsNone ? 'this fault stops none of the messages that are sent' : undefined
   }
@@ -175,7 +175,7 @@ function describeRule(receipt: Note, context: Context): string | undefined {
   if (action.do === 'restart' && getProcessEvents(action.node, context.from, run).length > 0)
     return `${names(action.node)} kept its logical clock on disk, so its timestamps keep growing`
   if (!config.rules['merge-on-receive']) return 'with its safety rule off, it ignores the sender’s timestamp'
-  if (isRepair) return 'logical clocks need no repair, because each message carries its sender’s whole timestamp'
+  if (actionIsRepair) return 'logical clocks need no repair, because each message carries its sender’s whole timestamp'
   if (isRepeated) return 'a duplicate is just one more receive event'
   return 'timestamps depend on the order of events, not on how long a message takes'
 }
@@ -313,13 +313,13 @@ function findNeedlessRollback(context: Context): OwnFinding | undefined {
 }
 
 function findRecoveryLine(context: Context): OwnFinding | undefined {
-  const { run, from, isRepair, names } = context
+  const { run, from, actionIsRepair, names } = context
   const restore = run.notes('restores').find(({ node }) => node === getTarget(context))
   const [rollback] = run.notes('rollsBack')
   const at = run.notes('restores', 'rollsBack', 'hasNoOrphan').at(-1)?.at ?? from
   const kind = getHarmlessKind(context)
 
-  if (rollback && (restore || isRepair))
+  if (rollback && (restore || actionIsRepair))
     return { ...aboutNote(rollback), kind, at, describe: () => describeRollback(rollback, context) }
   if (!restore) return undefined
 

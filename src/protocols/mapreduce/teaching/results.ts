@@ -48,7 +48,7 @@ export const results: ResultRules<State, Config, NoteName> = {
 
   find(context) {
     const stuck = findStuckJob(context)
-    if (context.isRepair) return [stuck ?? findResumedJob(context)]
+    if (context.actionIsRepair) return [stuck ?? findResumedJob(context)]
 
     const rerun = findRerun(context)
     const forgotten = findForgottenJob(context) ?? findErasedOutput(context)
@@ -60,9 +60,9 @@ export const results: ResultRules<State, Config, NoteName> = {
   },
 
   review({ kind, check }, context) {
-    if (kind === 'blocked' && check === 'job-finishes' && findStuckJob(context)) return null
+    if (kind === 'blocked' && check === 'job-finishes' && findStuckJob(context)) return 'dismiss'
     // Which worker runs a task, and when, matters only for the end of the job.
-    return kind === 'side-effect' && context.run.notes('finishes').length > 0 ? null : undefined
+    return kind === 'side-effect' && context.run.notes('finishes').length > 0 ? 'dismiss' : undefined
   },
 
   explain: (statement, context) =>

@@ -88,14 +88,14 @@ function findRetransmission(context: Context): OwnFinding | undefined {
 
 /** A sender that expects no acknowledgement has the same outcome whether or not its message arrives. */
 function findFinalLoss(context: Context): OwnFinding | undefined {
-  const { run, previous, isRepair, names } = context
+  const { run, previous, actionIsRepair, names } = context
   const getId = ({ message }: UndeliveredMessage) => String(getField(message, 'id'))
   const isUnawaited = (sent: UndeliveredMessage) =>
     run.worldAt(sent.at).operations.some(({ op, returnedAt }) => op.id === getId(sent) && returnedAt === sent.sentAt)
   const isMissed = (sent: UndeliveredMessage) =>
     listEffects(previous).includes(getId(sent)) && !listEffects(run).includes(getId(sent))
   const lost = getNewLosses(context).find((sent) => sent.message.type === 'data' && isUnawaited(sent) && isMissed(sent))
-  if (!lost || isRepair) return undefined
+  if (!lost || actionIsRepair) return undefined
 
   const describe = () =>
     `${names(lost.to)} misses a message, because ${describeLossCause(lost, context)}, and ${names(lost.from)} does not wait for an acknowledgement`

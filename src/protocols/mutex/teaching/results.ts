@@ -80,12 +80,12 @@ export const results: ResultRules<State, Config, NoteName> = {
 
   review({ kind, check, what }, { config }) {
     const ordersByTimestamp = config.algorithm === 'lamport' || config.algorithm === 'ricart-agrawala'
-    if (check === 'happened-before-order' && !ordersByTimestamp) return null
+    if (check === 'happened-before-order' && !ordersByTimestamp) return 'dismiss'
 
     // `find` reports the nodes that keep waiting, and a token that stops.
-    if (check === 'every-request-granted' || what.is === 'noOutput' || what.is === 'standstill') return null
+    if (check === 'every-request-granted' || what.is === 'noOutput' || what.is === 'standstill') return 'dismiss'
     // A node that still waits ignores a further request, so any change of timing changes the number of entries.
-    return kind === 'different-result' && what.is === 'output' ? null : undefined
+    return kind === 'different-result' && what.is === 'output' ? 'dismiss' : undefined
   },
 
   explain(statement, context) {
@@ -149,14 +149,14 @@ function explainViolation(statement: Statement, context: Context): Wording {
 const isOrderCheck = (check: string | undefined) => check === 'happened-before-order' || check === 'timestamp-order'
 
 /** The cause is the action only if the run without it has no such violation. */
-function describeUnsafeCause({ check, nodes, at, isUsual }: Statement, context: Context): string | undefined {
+function describeUnsafeCause({ check, nodes, at, occursInBaseline }: Statement, context: Context): string | undefined {
   const { history, config, from, names } = context
   const regeneration = history.notes('regenerates').findLast((note) => note.at <= at)
   const copy = getCopy(context)
-  if (copy && copy.at <= at && !isUsual)
+  if (copy && copy.at <= at && !occursInBaseline)
     return `${names(copy.node)} took a duplicate ${context.formatMessage(copy.message)} for a new one`
   if (regeneration) return 'a timeout cannot tell a slow token from a lost one'
-  if (isUsual) return undefined
+  if (occursInBaseline) return undefined
 
   const target = getTarget(context)
   const amnesia = target && describeAmnesia([target], { since: from, until: from }, context)
@@ -495,26 +495,26 @@ function explainOtherStay({ what, nodes }: Statement, context: Context): string 
 
 /** The milestone reports an entry that is later than without the action. */
 function findEntry(context: Context): OwnFinding | undefined {
-  const { run, previous, from, isRepair } = context
+  const { run, previous, from, actionIsRepair } = context
   const waited = run.serversAt(from).flatMap((node) => (getPhase(node) === 'wanted' ? node.id : []))
-  const entries = isRepair ? getNewNotes({ ...context, baseline: previous }, 'enters') : run.notes('enters')
-  const affected = isRepair ? waited : [getDropped(context)?.to]
+  const entries = actionIsRepair ? getNewNotes({ ...context, baseline: previous }, 'enters') : run.notes('enters')
+  const affected = actionIsRepair ? waited : [getDropped(context)?.to]
   const entry = entries.find(({ node }) => affected.includes(node)) ?? entries[0]
   if (!entry) return undefined
 
   const about = { at: entry.at, subject, nodes: [entry.node], events: [entry.id] }
-  if (!isRepair && previous.notes('enters').every(({ node }) => node !== entry.node)) {
+  if (!actionIsRepair && previous.notes('enters').every(({ node }) => node !== entry.node)) {
     const describe = () =>
       `${context.names(entry.node)} enters the critical section, which it does not without this fault`
     return { ...about, kind: 'side-effect', describe }
   }
 
   const describe = () => (isClockFault(context) ? clocks(context) : describeEntry(entry, context))
-  return { ...about, kind: isRepair ? 'recovered' : 'tolerated', describe }
+  return { ...about, kind: actionIsRepair ? 'recovered' : 'tolerated', describe }
 }
 
 function describeEntry(entry: Note, context: Context): Wording {
-  const { isRepair, names } = context
+  const { actionIsRepair, names } = context
   const fact = `${names(entry.node)} enters the critical section`
   const node = getServer(entry.node, entry.at, context)?.context
   if (!node) return fact
@@ -523,8 +523,8 @@ function describeEntry(entry: Note, context: Context): Wording {
   if (regeneration) return regeneration
 
   const needs = describePermissions(node, context)
-  if (isRepair && node.kind === 'lamport') return because(fact, `its request heads its queue and it has ${needs}`)
-  if (isRepair) {
+  if (actionIsRepair && node.kind === 'lamport') return because(fact, `its request heads its queue and it has ${needs}`)
+  if (actionIsRepair) {
     const remark =
       'This coordinator keeps its holder and queue on disk, whereas the textbook assumes that it never crashes'
     const hasRecovered = context.action.do === 'restart' && getNotesUntil(entry.at, context, 'recovers').length > 0

@@ -52,14 +52,14 @@ export const results: ResultRules<State, Config, NoteName> = {
     const harm = findNewHarm(context, findFork) ?? findAttack(context) ?? findNoMiners(context)
     if (harm || context.action.do === 'byzantine') return [harm]
     if (setsClock(context)) return [findGrowth(context)]
-    if (context.isRepair) return [findCatchUp(context) ?? findGrowth(context)]
+    if (context.actionIsRepair) return [findCatchUp(context) ?? findGrowth(context)]
 
     const refill = context.action.do === 'wipe' ? findCatchUp(context) : undefined
     return [refill ?? findFetchedBlock(context) ?? findShortFork(context) ?? findGrowth(context)]
   },
 
   // Any fault changes which miner wins which block.
-  review: ({ kind }, { action }) => (kind === 'side-effect' && action.do !== 'byzantine' ? null : undefined),
+  review: ({ kind }, { action }) => (kind === 'side-effect' && action.do !== 'byzantine' ? 'dismiss' : undefined),
 
   explain(statement, context) {
     if (statement.kind !== 'violation') return undefined
@@ -175,7 +175,7 @@ function findNoMiners(context: Context): OwnFinding | undefined {
 
 /** Finds a miner that adopts the blocks of others after a repair or a wipe. */
 function findCatchUp(context: Context): OwnFinding | undefined {
-  const { isRepair, names } = context
+  const { actionIsRepair, names } = context
   const target = getTarget(context)
   const hasFetched = ({ node, at }: Note) =>
     getNotesUntil(at, context, 'requestsParent').some((other) => other.node === node)
@@ -190,7 +190,7 @@ function findCatchUp(context: Context): OwnFinding | undefined {
       return `${name} switches to the longer branch and abandons ${note.values['removed']}, because the longest chain wins`
     return `${name} ${hasFetched(note) ? 'has fetched the missing blocks' : 'receives a new block'} and extends its chain`
   }
-  return { kind: isRepair ? 'recovered' : 'side-effect', ...aboutBlock(note), describe }
+  return { kind: actionIsRepair ? 'recovered' : 'side-effect', ...aboutBlock(note), describe }
 }
 
 /** Finds a miner that gets a block on request, after the fault has stopped that block. */
@@ -233,13 +233,13 @@ function findShortFork(context: Context): OwnFinding | undefined {
 }
 
 function findGrowth(context: Context): OwnFinding | undefined {
-  const { run, isRepair } = context
-  const repaired = isRepair ? getTarget(context) : undefined
+  const { run, actionIsRepair } = context
+  const repaired = actionIsRepair ? getTarget(context) : undefined
   const block = run.notes(...NEW_BLOCKS).find(({ node }) => node === (repaired ?? node))
   if (!block) return undefined
 
   return {
-    kind: isRepair && !setsClock(context) ? 'recovered' : 'tolerated',
+    kind: actionIsRepair && !setsClock(context) ? 'recovered' : 'tolerated',
     ...aboutBlock(block),
     describe: () => describeGrowth(block, context),
   }

@@ -126,7 +126,7 @@ function describeSilence(note: Note, context: Context): string | undefined {
 const STOP_NOTES: readonly NoteName[] = ['stopsAsSmaller', 'stopsAsHalf', 'stopsIncomplete', 'stopsEmpty']
 
 function toShutdown(stop: Note, context: Context): OwnFinding {
-  const { run, previous, config, isRepair, second } = context
+  const { run, previous, config, actionIsRepair, second } = context
   const { id, node, at } = stop
   const about = { at, subject: { type: 'shutdown', id: node }, nodes: [node], events: [id] }
 
@@ -136,7 +136,7 @@ function toShutdown(stop: Note, context: Context): OwnFinding {
 
   const nextActionAt = getNextActionTime(context.from, context)
   const usual = previous.notes(stop.note).find((note) => note.node === node && note.at <= nextActionAt)
-  if (usual && isDatabaseUp && !isRepair && Math.abs(at - usual.at) >= second)
+  if (usual && isDatabaseUp && !actionIsRepair && Math.abs(at - usual.at) >= second)
     return { ...about, kind: 'side-effect', describe: () => describeShiftedStop(stop, at - usual.at, context) }
 
   const labels = [{ text: 'shut itself down', isNotice: true }]
@@ -231,9 +231,9 @@ function explainFailover({ fact, at, nodes, what }: Statement, context: Context)
 }
 
 function describeIdleTarget(context: Context): string | undefined {
-  const { run, from, isRepair, names } = context
+  const { run, from, actionIsRepair, names } = context
   const host = run.serversAt(from - 1).find(({ id }) => id === getTarget(context))
-  return host?.context.isStopped && !isRepair
+  return host?.context.isStopped && !actionIsRepair
     ? `${names(host.id)} had already shut down and left the cluster`
     : undefined
 }

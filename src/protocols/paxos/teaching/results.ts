@@ -52,17 +52,20 @@ export const results: ResultRules<State, Config, NoteName> = {
 
   clocks: () => 'Paxos uses clocks only to time retries, and orders proposals by their numbers',
 
-  find: (context) => [context.isRepair ? followUpRepair(context) : findDuel(context), findEndlessRetries(context)],
+  find: (context) => [
+    context.actionIsRepair ? followUpRepair(context) : findDuel(context),
+    findEndlessRetries(context),
+  ],
 
   review(finding, context) {
     switch (finding.kind) {
       case 'blocked':
-        return !context.isRepair && findDuel(context) ? null : reviewRetries(finding, context)
+        return !context.actionIsRepair && findDuel(context) ? 'dismiss' : reviewRetries(finding, context)
       case 'delayed':
       case 'tolerated':
         return reviewAdoption(context)
       case 'recovered':
-        return isChosenAnyway(finding, context) ? null : undefined
+        return isChosenAnyway(finding, context) ? 'dismiss' : undefined
       default:
         return undefined
     }

@@ -55,5 +55,5 @@ export function findResponder(request: OperationRecord | undefined, context: Con
 }
 
 /** Returns true if a repair lets the former primary take its role back. */
-export const isReinstated = ({ what, nodes }: Finding, { isRepair }: Context): boolean =>
-  isRepair && what.is === 'takeover' && what.nth === 1 && nodes.includes(what.former)
+export const isReinstated = ({ what, nodes }: Finding, { actionIsRepair }: Context): boolean =>
+  actionIsRepair && what.is === 'takeover' && what.nth === 1 && nodes.includes(what.former)

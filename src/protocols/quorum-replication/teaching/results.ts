@@ -20,6 +20,7 @@ import {
   type OwnFinding,
   type ResultContext,
   type ResultRules,
+  type Review,
   type Revision,
   type Statement,
   type UndeliveredMessage,
@@ -60,7 +61,7 @@ export const results: ResultRules<State, Config, NoteName> = {
         return reviewViolation(finding, context)
       case 'diverged':
         // If quorums overlap, it is normal that some replicas have an old value.
-        return getSizes(context).overlaps ? null : undefined
+        return getSizes(context).overlaps ? 'dismiss' : undefined
       default:
         return undefined
     }
@@ -185,16 +186,16 @@ function findMissedRequest(read: OperationRecord, context: Context): OperationRe
 }
 
 /** One read gets one result. The checker's own account leads, because it also says what is not guaranteed. */
-function reviewViolation({ at, what }: Finding, context: Context): Revision | null | undefined {
+function reviewViolation({ at, what }: Finding, context: Context): Review {
   if (findStaleRead(context)?.at !== at) return undefined
-  return 'staleRead' in what ? null : { kind: 'violation' }
+  return 'staleRead' in what ? 'dismiss' : { kind: 'violation' }
 }
 
 /** Finds a read that small quorums let miss a write. The checker reports only the first one, which may need no fault. */
 function findStaleRead(context: Context): OwnFinding | undefined {
   const { run, from, names, formatRequest } = context
   const reason = describeMissingOverlap(context)
-  if (!reason || context.isRepair) return undefined
+  if (!reason || context.actionIsRepair) return undefined
 
   const reads = run.worldAt(run.to).operations.filter(({ op, calledAt }) => op.op === 'read' && calledAt >= from)
   const read = reads.find((request) => findUnreceivedWrite(request, context))

@@ -45,8 +45,8 @@ export const results: ResultRules<State, Config, NoteName> = {
     electionStarted: {},
     preVoteStarted: {},
   }),
-  question: ({ isRepair }) =>
-    isRepair
+  question: ({ actionIsRepair }) =>
+    actionIsRepair
       ? 'Do all servers follow one leader and catch up with its log?'
       : 'Can a leader reach a majority and commit entries?',
 
@@ -81,8 +81,8 @@ const getEntries = ({ context: { log } }: NodeState<State>) => chunkedListSlice(
 
 /** Finds a write that is acknowledged although the action keeps it from a majority. */
 function findUnsafeCommit(context: Context): OwnFinding | undefined {
-  const { run, previous, from, isRepair, names, formatRequest } = context
-  if (isRepair || context.history.notes('committedAlone').length === 0) return undefined
+  const { run, previous, from, actionIsRepair, names, formatRequest } = context
+  if (actionIsRepair || context.history.notes('committedAlone').length === 0) return undefined
 
   for (const request of run.worldAt(run.to).operations) {
     const { op, outcome, client, returnedAt: at = 0 } = request

@@ -114,7 +114,7 @@ function describeShortage(servers: readonly NodeId[], context: Context): Wording
 }
 
 function describeStorm(context: Context): Wording {
-  const storm = context.isRepair ? 'a retry storm goes on after the repair' : 'a retry storm has begun'
+  const storm = context.actionIsRepair ? 'a retry storm goes on after the repair' : 'a retry storm has begun'
   const backoff = context.run.notes('backsOff').length > 0 ? ', and backoff only delays the retries' : ''
   return {
     text: `${storm}: calls time out in long queues, and their retries keep the queues long`,
@@ -156,10 +156,10 @@ export function findRemedyCost({ run, names }: Context): OwnFinding | undefined 
 
 /** Finds the end of the failures that follow a repair. */
 export function findLateRecovery(context: Context): OwnFinding | undefined {
-  const { run, from, isRepair, formatDuration } = context
+  const { run, from, actionIsRepair, formatDuration } = context
   const failures = getOwnFailures(context)
   const last = failures.at(-1)
-  if (!isRepair || !last || hasLastingFailures(context)) return undefined
+  if (!actionIsRepair || !last || hasLastingFailures(context)) return undefined
 
   const hasSucceeded = (at: Micros) => getPool(at, context).front?.context.results[0]?.outcome === 'answered'
   const success = run.events.find(({ kind, at }) => kind === 'deliver' && at > last.at && hasSucceeded(at))

@@ -51,8 +51,8 @@ import type { NoteName } from '../spec.ts'
 
 export const results: ResultRules<State, Context['config'], NoteName> = {
   workTimers: ['work', 'move'],
-  question: ({ isRepair }) =>
-    isRepair ? 'Are requests served in time after the repair?' : 'Are requests still served in time?',
+  question: ({ actionIsRepair }) =>
+    actionIsRepair ? 'Are requests served in time after the repair?' : 'Are requests still served in time?',
 
   clocks(context) {
     const { run, previous } = context
@@ -65,18 +65,18 @@ export const results: ResultRules<State, Context['config'], NoteName> = {
 
   find(context) {
     const overload = findLastingOverload(context)
-    const saysAll = overload && (context.isRepair || !keepsFailing({ ...context, run: context.baseline }))
+    const saysAll = overload && (context.actionIsRepair || !keepsFailing({ ...context, run: context.baseline }))
     const milder = saysAll ? [] : findMilderResults(context)
     return [findStoppedFront(context) ?? findSilentPool(context), overload, ...milder]
   },
 
   review(finding, context) {
     // Any fault changes when the servers are busy.
-    if (finding.kind === 'side-effect' && !finding.request) return null
+    if (finding.kind === 'side-effect' && !finding.request) return 'dismiss'
     // The server visibly works at another speed.
     if (finding.what.is === 'noDifference' && isClockFault(context) && !isIdle(context)) return { kind: 'tolerated' }
 
-    return isPartOfTrend(finding, context) || precedesRecovery(finding, context) ? null : undefined
+    return isPartOfTrend(finding, context) || precedesRecovery(finding, context) ? 'dismiss' : undefined
   },
 
   explain(statement, context) {
@@ -118,15 +118,15 @@ function isPartOfTrend({ kind, nodes, undelivered }: Finding, context: Context):
 
 /** Returns true for a request that suffers only from what happened before a repair, while others are served again. */
 function precedesRecovery({ kind, request, undelivered }: Finding, context: Context): boolean {
-  const { from, isRepair } = context
-  if (!isRepair || !request || undelivered.some(({ at }) => at > from)) return false
+  const { from, actionIsRepair } = context
+  if (!actionIsRepair || !request || undelivered.some(({ at }) => at > from)) return false
 
   const isLeftOver = kind === 'delayed' || (kind === 'blocked' && request.calledAt < from)
   return isLeftOver && !hasLastingFailures(context) && findResponse(context) !== undefined
 }
 
 function findMilderResults(context: Context): readonly (OwnFinding | undefined)[] {
-  if (!context.isRepair)
+  if (!context.actionIsRepair)
     return [
       findRemedyCost(context),
       findFullQueue(context),

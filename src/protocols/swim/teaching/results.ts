@@ -38,13 +38,13 @@ export const results: ResultRules<State, Config, NoteName> = {
   find(context) {
     const stopped = findNoServers(context.from, GROUP, NO_MEMBERS, context)
     if (stopped) return [stopped]
-    if (context.isRepair) return [findRecovery(context) ?? findRemovedMember(context) ?? findDeclaration(context)]
+    if (context.actionIsRepair) return [findRecovery(context) ?? findRemovedMember(context) ?? findDeclaration(context)]
 
     return [findDeclaration(context) ?? findSuspicion(context) ?? findSavedProbe(context) ?? findNoSuspicion(context)]
   },
 
   // A member's state is the phase of its probe, and `find` reports how the probes end.
-  review: ({ kind, request }) => (kind === 'side-effect' && !request ? null : undefined),
+  review: ({ kind, request }) => (kind === 'side-effect' && !request ? 'dismiss' : undefined),
 }
 
 const DECLARATIONS: readonly NoteName[] = ['gaveUp', 'buries']

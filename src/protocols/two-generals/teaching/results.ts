@@ -45,8 +45,8 @@ export const results: ResultRules<State, Config, NoteName> = {
 
     // The violation is from an earlier night. It counts only if the generals disagree again.
     const dawn = dawns.at(-1)
-    if (!dawn || check !== 'same-decision') return null
-    return getAttackers(dawn.at, context).length > 0 && findStayer(dawn.at, context) ? { at: dawn.at } : null
+    if (!dawn || check !== 'same-decision') return 'dismiss'
+    return getAttackers(dawn.at, context).length > 0 && findStayer(dawn.at, context) ? { at: dawn.at } : 'dismiss'
   },
 
   explain({ what, check, at }, context) {
@@ -123,14 +123,15 @@ const findNoGeneral = (context: Context) =>
 
 /** A disagreement between two running generals is left to the checker. */
 function findDawn(context: Context): OwnFinding | undefined {
-  const { run, isRepair, names } = context
+  const { run, actionIsRepair, names } = context
   const dawn = run.notes(...DAWN_NOTES).at(-1)
   if (!dawn) return undefined
 
   const { at } = dawn
   const about = { at, subject, nodes: getRunningServers(at, context).map(({ id }) => id), events: [dawn.id] }
   const [attacker, ally] = getAttackers(at, context)
-  if (ally) return { ...about, kind: isRepair ? 'recovered' : 'tolerated', describe: () => explainAttack(context) }
+  if (ally)
+    return { ...about, kind: actionIsRepair ? 'recovered' : 'tolerated', describe: () => explainAttack(context) }
 
   const stayer = hasMissedNightfall(at, context) ? undefined : findStayer(at, context)
   if (!attacker)

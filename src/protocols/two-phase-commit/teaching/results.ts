@@ -18,7 +18,7 @@ import {
   type ObservedRun,
   type OwnFinding,
   type ResultRules,
-  type Revision,
+  type Review,
   type Statement,
   type Wording,
 } from '#result-kit'
@@ -61,8 +61,8 @@ export const results: ResultRules<State, Config, NoteName> = {
   review(finding, context) {
     const { kind } = finding
     if (kind === 'blocked') return reviewBlocked(finding, context)
-    if (kind === 'rejected' && followsDelayedTransaction(finding, context)) return null
-    if (kind === 'recovered' && isReadAnyway(finding, context)) return null
+    if (kind === 'rejected' && followsDelayedTransaction(finding, context)) return 'dismiss'
+    if (kind === 'recovered' && isReadAnyway(finding, context)) return 'dismiss'
 
     const decision = findDecision(finding, context)
     if (!decision) return undefined
@@ -118,7 +118,7 @@ const getSilentBanks = ({ values }: Note): readonly NodeId[] => String(values['b
 
 /** Finds a decision that the action changes although no response shows that, because the clients time out anyway. */
 function findUnreportedDecision(context: Context): OwnFinding | undefined {
-  const { run, previous, from, isRepair, names } = context
+  const { run, previous, from, actionIsRepair, names } = context
   const requests = [run, previous].flatMap(({ worldAt, to }) => worldAt(to).operations)
   if (requests.some(({ outcome, returnedAt = 0 }) => outcome === 'ok' && returnedAt >= from)) return undefined
 
@@ -131,7 +131,7 @@ function findUnreportedDecision(context: Context): OwnFinding | undefined {
   }
 
   const commit = run.notes('commits', 'commitsAcked').find((note) => !isCommittedIn(previous, note))
-  if (!commit || !isRepair) return undefined
+  if (!commit || !actionIsRepair) return undefined
 
   const describe = () => `${names(commit.node)} commits T${commit.values['txn']}, because every participant voted yes`
   return { ...locateNote(commit), kind: 'recovered', describe }
@@ -140,9 +140,9 @@ function findUnreportedDecision(context: Context): OwnFinding | undefined {
 // Reviews
 
 /** In atomic commit, “blocked” means that a participant cannot decide. A transfer that only lacks its response is not. */
-function reviewBlocked({ request }: Finding, context: Context): Revision | null | undefined {
-  if (!request) return findInDoubt(context) ? null : undefined
-  if (findTransactionResults(context).some(({ kind }) => kind === 'blocked')) return null
+function reviewBlocked({ request }: Finding, context: Context): Review {
+  if (!request) return findInDoubt(context) ? 'dismiss' : undefined
+  if (findTransactionResults(context).some(({ kind }) => kind === 'blocked')) return 'dismiss'
   return request.op.op === 'transfer' ? { kind: 'outcome-unknown' } : undefined
 }
 

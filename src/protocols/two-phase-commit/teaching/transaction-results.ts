@@ -158,13 +158,13 @@ function describeDoubtRule(bank: NodeId, at: Micros, { run, config }: Context): 
 const TERMINATIONS: readonly NoteName[] = ['terminatesUncertain', 'terminates', 'adoptsDecision']
 
 function findTakeover(context: Context): OwnFinding | undefined {
-  const { run, previous, isRepair } = context
+  const { run, previous, actionIsRepair } = context
   const isUsual = ({ node, values }: Note) =>
     previous.notes(...TERMINATIONS).some((other) => other.node === node && other.values['txn'] === values['txn'])
   const note = run.notes(...TERMINATIONS).find((candidate) => !isUsual(candidate))
   if (!note) return undefined
 
-  const kind = isRepair ? 'recovered' : 'failover'
+  const kind = actionIsRepair ? 'recovered' : 'failover'
   const { txn, outcome = 'aborted' } = note.values
   const labels = [{ text: 'took over', detail: `${outcome} T${txn}` }]
   return { ...locateNote(note), kind, labels, describe: () => describeTakeover(note, context) }
@@ -186,26 +186,27 @@ const LATE_DECISION = { text: 'got the decision late', detail: 'kept its lock un
 
 /** Finds a participant that was in doubt at a repair, or that missed the decision and learned it later. */
 function findLateDecision(context: Context): OwnFinding | undefined {
-  const { run, previous, from, isRepair } = context
+  const { run, previous, from, actionIsRepair } = context
   const wasInDoubt = ({ node, values }: Note) => getDisk(node, from, context)?.prepared?.txn === values['txn']
   const hasMissed = (note: Note) =>
     run.undelivered.filter(isOfTransaction(note.values['txn'], 'verdict')).some(({ to }) => to === note.node) &&
     measureLateness(note, 'txn', context) !== undefined
 
   const decisions = getNewNotes({ ...context, baseline: previous }, 'obeysCommit', 'obeysAbort')
-  const note = decisions.find(isRepair ? wasInDoubt : hasMissed)
+  const note = decisions.find(actionIsRepair ? wasInDoubt : hasMissed)
   if (!note) return undefined
 
-  const kind = isRepair ? 'recovered' : 'delayed'
+  const kind = actionIsRepair ? 'recovered' : 'delayed'
   return { ...locateNote(note), kind, labels: [LATE_DECISION], describe: () => describeLateDecision(note, context) }
 }
 
 function describeLateDecision(note: Note, context: Context): Wording {
-  const { isRepair, names } = context
+  const { actionIsRepair, names } = context
   const { txn, from: sender } = note.values
   const bank = names(note.node)
   const decision = `${names(String(sender))}’s ${note.note === 'obeysCommit' ? 'Commit' : 'Abort'}`
-  if (isRepair) return `${bank} receives ${decision} for T${txn}, so it is no longer in doubt and releases its lock`
+  if (actionIsRepair)
+    return `${bank} receives ${decision} for T${txn}, so it is no longer in doubt and releases its lock`
 
   const later = measureLateness(note, 'txn', context)?.later
   return `${bank} missed the decision on T${txn}, so it held its lock until ${decision} arrived, ${later}`

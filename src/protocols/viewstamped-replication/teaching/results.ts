@@ -41,8 +41,8 @@ export const results: ResultRules<State, Config, NoteName> = {
     waiting: { 'startsRecovery|!recovers': ['node'] },
     startsView: { 'suspectsPrimary|abandonsView': ['view'] },
   }),
-  question: ({ isRepair }) =>
-    isRepair
+  question: ({ actionIsRepair }) =>
+    actionIsRepair
       ? 'Do all replicas reach the same view and the same log?'
       : 'Can a majority commit operations, in this view or a new one?',
 

@@ -53,7 +53,7 @@ function toResultJson({ results, until, isCutShort }: FaultAnswer, edit: UserScr
   const result = results.at(-1)
   if (!result) return undefined
 
-  const { kind, at, subject, check, faults, isAnyway, text, remarks } = result
+  const { kind, at, subject, check, faults, occursWithoutAction, text, remarks } = result
   const change = edit.isRemoved ? 'removed' : edit.replaced ? 'changed' : 'added'
   return {
     edit: {
@@ -67,7 +67,7 @@ function toResultJson({ results, until, isCutShort }: FaultAnswer, edit: UserScr
     request: subject.request ?? null,
     check: check ?? null,
     faults: faults.map((fault) => toFaultJson(fault, plan)),
-    isAnyway,
+    isAnyway: occursWithoutAction,
     text,
     detail: joinRemarks(remarks),
     observedUntilMs: microsToMs(until),

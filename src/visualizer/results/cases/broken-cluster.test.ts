@@ -47,7 +47,7 @@ describe('a broken cluster', () => {
     const user = kill((await open('two-phase-commit')).wait(10), 'n1', 'n2').act({ do: 'restart', node: 'n1' })
     expect(getResult(user)).toMatchObject({
       text: expect.stringMatching(/^Rejected: S1 aborts .* S2/),
-      isAnyway: false,
+      occursWithoutAction: false,
     })
   })
 
@@ -106,7 +106,7 @@ describe('the faults of a result', () => {
       .wait(15)
     user.act({ do: 'restart', node: 'n3' })
     expect(getResult(user)?.kind).toBe('split-brain')
-    expect(user.answer.results.filter(({ isAnyway }) => isAnyway)).toEqual([])
+    expect(user.answer.results.filter(({ occursWithoutAction }) => occursWithoutAction)).toEqual([])
   })
 
   test('a leader of an earlier split brain can take over', async () => {
@@ -153,7 +153,7 @@ describe('a failure that only the end of a scenario decides', () => {
     const user = await replay('D1', '+ { atMs: 34.3, do: drop, from: S1, to: S2, type: replicate, sentAtMs: 24.3 }')
     expect(getResult(user)).toMatchObject({
       kind: 'violation',
-      isAnyway: true,
+      occursWithoutAction: true,
       sentence: expect.stringMatching(/red|blue/),
     })
   })

@@ -41,7 +41,7 @@ test('a crash of the time server takes nothing from a client that is cut off', a
   const user = await SandboxUser.open('cristian')
   user.wait(20).cutOff(['n2'])
   user.wait(10).act({ do: 'crash', node: 'n1' })
-  expect(getResult(user)).toMatchObject({ kind: 'blocked', faults: [{ do: 'partition' }], isAnyway: true })
+  expect(getResult(user)).toMatchObject({ kind: 'blocked', faults: [{ do: 'partition' }], occursWithoutAction: true })
   expect(findRemark(user.answer, 'also')).toContain('“Nothing changes”')
 })
 
@@ -112,7 +112,11 @@ test('a lost DATA is the headline, although another node is already cut off', as
 
 test('a skew is not blamed for the outage of an earlier partition', async () => {
   const { answer } = (await SandboxUser.open('wait-die')).wait(30).cutOff(['n1']).wait(15).skew('n2')
-  expect(answer.results.at(-1)).toMatchObject({ kind: 'blocked', faults: [{ do: 'partition' }], isAnyway: true })
+  expect(answer.results.at(-1)).toMatchObject({
+    kind: 'blocked',
+    faults: [{ do: 'partition' }],
+    occursWithoutAction: true,
+  })
   expect(findRemark(answer, 'also')).toContain('“Tolerated”: wait-die compares transaction numbers')
 })
 

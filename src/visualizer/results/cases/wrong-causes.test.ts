@@ -115,7 +115,7 @@ test('a PBFT view change that does not help the waiting request is no failover',
 
 test('a second partition is not blamed for a quorum that the first has prevented', async () => {
   const user = (await openAt('quorums-4', 25)).cutOff(['n2', 'n3']).wait(3).cutOff(['n1', 'n4'])
-  expect(user.answer.results.at(-1)).toMatchObject({ kind: 'rejected', isAnyway: true })
+  expect(user.answer.results.at(-1)).toMatchObject({ kind: 'rejected', occursWithoutAction: true })
   expect(findRemark(user.answer, 'also')).toMatch(/“Nothing changes”: .*without this fault either/)
 })
 

@@ -19,7 +19,7 @@ export function withBlame(chosen: readonly Candidate[], context: Context): reado
   const lastAt = chosen.at(-1)?.since
   return chosen.map((candidate) => {
     const result = withAnyway(candidate, context)
-    const isOutage = result.since === lastAt && (isLasting(result) || result.isInherited)
+    const isOutage = result.since === lastAt && (isLasting(result) || result.isOfCombinedFaults)
     const blamed = isOutage || UNSAFE_KINDS.has(result.kind) ? blameHarm(result, context) : undefined
     return blamed ?? blameLateness(blameAction(result, context), context)
   })
@@ -27,27 +27,29 @@ export function withBlame(chosen: readonly Candidate[], context: Context): reado
 
 /** A baseline may lack more than the action, or violate the same check at other servers. So it does not decide this. */
 function withAnyway(result: Candidate, context: Context): Candidate {
-  const { isUsual = false, isInherited = false } = result
-  const isConfirmed = isUsual && !isCheckedFailure(result) && result.context.baseline === context.previous
-  const isAnyway = isConfirmed || ((isUsual || isInherited) && occursIn(context.previous.source, result))
+  const { occursInBaseline = false, isOfCombinedFaults = false } = result
+  const isConfirmed = occursInBaseline && !isCheckedFailure(result) && result.context.baseline === context.previous
+  const occursWithoutAction =
+    isConfirmed || ((occursInBaseline || isOfCombinedFaults) && occursIn(context.previous.source, result))
 
   // If the harm needs this fault after all, the fault is not harmless.
-  const needsFault = isInherited && !isAnyway && !context.isRepair
+  const needsFault = isOfCombinedFaults && !occursWithoutAction && !context.actionIsRepair
   const asides = result.asides
     .filter(({ is }) => is !== 'hidden' || !needsFault)
     .map((aside) => (aside.is === 'lasting' ? { ...aside, other: withAnyway(aside.other, context) } : aside))
-  return { ...result, isAnyway, isUsual: isUsual && isAnyway, asides }
+  return { ...result, occursWithoutAction, occursInBaseline: occursInBaseline && occursWithoutAction, asides }
 }
 
 /** Harm that happens without a fault too is blamed on the others. An outage that the fault adds to others needs it. */
 function findFaults(harm: Candidate, context: Context) {
-  const { kind, isAnyway, isInherited } = harm
-  const { repaired, simultaneous, previous, isRepair } = context
-  const suspected = isAnyway && !isRepair ? { ...harm.context, run: previous } : harm.context
+  const { kind, occursWithoutAction, isOfCombinedFaults } = harm
+  const { repaired, simultaneous, previous, actionIsRepair } = context
+  const suspected = occursWithoutAction && !actionIsRepair ? { ...harm.context, run: previous } : harm.context
   if (UNSAFE_KINDS.has(kind)) return findBlame(harm, suspected, (other) => occursIn(other, harm))
 
   const ofAction = repaired.length > 0 ? repaired : simultaneous
-  const mayExplain = ({ plan }: Run) => isAnyway || isInherited || ofAction.some((entry) => plan.script.includes(entry))
+  const mayExplain = ({ plan }: Run) =>
+    occursWithoutAction || isOfCombinedFaults || ofAction.some((entry) => plan.script.includes(entry))
   return findBlame(harm, suspected, (other) => mayExplain(other) && occursIn(other, harm), listObstacles(harm))
 }
 
@@ -67,7 +69,7 @@ const isOtherFault = (entry: Intervention, { since }: Candidate, { action }: Con
 function blameHarm(result: Candidate, context: Context): Candidate | undefined {
   const { plan, action } = context
   const isOther = (entry: Intervention) => isOtherFault(entry, result, context)
-  if (!result.isAnyway && !plan.script.some(isOther)) return undefined
+  if (!result.occursWithoutAction && !plan.script.some(isOther)) return undefined
 
   const faults = findFaults(result, context)
   const isOfAction = faults?.length === 1 && faults[0] === action
@@ -100,7 +102,7 @@ function blameLateness(result: Candidate, context: Context): Candidate {
 
 function blameAction(result: Candidate, context: Context): Candidate {
   const { simultaneous, repaired, isOtherEdit } = context
-  if (result.isAnyway || isOtherEdit) return result
+  if (result.occursWithoutAction || isOtherEdit) return result
 
   const isOfRepair = result.context === context && MILD_KINDS.has(result.kind)
   if (repaired.length === 0 || isOfRepair) return { ...result, faults: keepNeeded(simultaneous, result) }

@@ -22,19 +22,19 @@ function chooseOwn(found: readonly Candidate[], edit: UserScriptEdit, context: C
   if (noOp) return [{ ...toCandidate(noOp, context), isGeneral: true }]
 
   const selected = selectForRequest(
-    found.filter(({ isUsual }) => !isUsual),
+    found.filter(({ occursInBaseline }) => !occursInBaseline),
     context,
   )
   // The narration gives the outcome of a request that the user has added, and the states that it leads to.
   if (edit.intervention.do === 'op')
     return selected.filter(({ kind }) => kind !== 'unchanged' && kind !== 'side-effect')
-  return context.isRepair ? withRepairedFault(selected, context) : selected
+  return context.actionIsRepair ? withRepairedFault(selected, context) : selected
 }
 
 /** Returns `undefined` unless other faults cause a new failure of safety before the action does. */
 function withOtherFailures(own: readonly Candidate[], found: readonly Candidate[], context: Context) {
   const ownFailures = own.filter(isUnsafe)
-  const isNewFailure = (result: Candidate) => result.isUsual && isUnsafe(result) && result.since > context.from
+  const isNewFailure = (result: Candidate) => result.occursInBaseline && isUnsafe(result) && result.since > context.from
   const others = selectResults(found.filter(isNewFailure)).filter(
     ({ since }) => since < (ownFailures[0]?.since ?? Infinity),
   )

@@ -19,9 +19,9 @@ export function withLastingHarm(own: readonly Candidate[], found: readonly Candi
 
   const harms = listLastingHarm(found, context)
   const [outage] = MILD_KINDS.has(last.kind) ? selectResults(harms.filter(breaksCluster)).slice(-1) : []
-  if (outage) return withAside([{ ...outage, isInherited: true }], { is: 'hidden', other: last }, last.since)
+  if (outage) return withAside([{ ...outage, isOfCombinedFaults: true }], { is: 'hidden', other: last }, last.since)
 
-  const ofAction = [...own, ...found.filter(({ isUsual }) => !isUsual)]
+  const ofAction = [...own, ...found.filter(({ occursInBaseline }) => !occursInBaseline)]
   const harm = selectResults(harms.filter((other) => !ofAction.some((result) => covers(result, other)))).at(-1)
   return harm && isTimely(harm, last, context) ? withAside(own, { is: 'lasting', other: harm }, harm.since) : own
 }
@@ -50,8 +50,8 @@ function isOvertaken({ kind, request, context: { run } }: Candidate): boolean {
 }
 
 export function breaksCluster(harm: Candidate): boolean {
-  const { kind, request, isUsual, context } = harm
-  if (isUsual) return false
+  const { kind, request, occursInBaseline, context } = harm
+  if (occursInBaseline) return false
   if (kind === 'split-brain' || kind === 'diverged') return true
 
   const nodesWait = kind === 'blocked' && !request

@@ -19,7 +19,8 @@ import { MILD_KINDS, UNSAFE_KINDS } from '../result.ts'
 const compareFromFault = (run: Run, { fault, rules }: Context): Context =>
   createContext(createComparison(run, { intervention: fault, isRemoved: false }, rules))
 
-const findOwnCandidates = (context: Context) => findCandidates(context).filter(({ isUsual }) => !isUsual)
+const findOwnCandidates = (context: Context) =>
+  findCandidates(context).filter(({ occursInBaseline }) => !occursInBaseline)
 
 /** Returns what the fault causes if it is never repaired. */
 export const findUnrepaired = memoizeWeak((context: Context) =>

@@ -15,7 +15,8 @@ export function endWithScenario(results: readonly Candidate[], run: Run, edit: U
   const timed = results.map((result) => showByEnd(result, endsAt))
   const shown = timed.filter(({ shownAt }) => shownAt <= endsAt)
   const last = shown.at(-1)
-  const isCutShort = last?.kind === 'pending' || timed.some(({ since, isUsual }) => since > endsAt && !isUsual)
+  const isCutShort =
+    last?.kind === 'pending' || timed.some(({ since, occursInBaseline }) => since > endsAt && !occursInBaseline)
   if (context.run.to < endsAt) return { shown, isCutShort }
 
   const endings = findEndings(run, edit)
@@ -47,7 +48,7 @@ const showByEnd = (result: Candidate, endsAt: Micros): Candidate =>
 
 function isNews({ subject, count, usual, effect }: Ending, last: Candidate | undefined): boolean {
   if (!last) return count !== usual
-  if (count === usual && last.isUsual) return false
+  if (count === usual && last.occursInBaseline) return false
 
   // The headline already says that the edit causes its violation, or that it happens anyway.
   const isHeadline =
@@ -63,13 +64,13 @@ function toHeadline(ending: Ending, last: Candidate | undefined, context: Contex
   const { edit, effect, run } = ending
   const kind = getEndingKind(ending, context)
   const finding = { ...getSubject(ending), kind, at: run.plan.endsAt, what: { is: 'own' }, undelivered: [] } as const
-  const isAnyway = effect === 'anyway'
+  const occursWithoutAction = effect === 'anyway'
 
   return {
     ...toCandidate(finding, context),
     ending,
-    isAnyway,
-    faults: edit.isRemoved || isAnyway ? [] : getEditInterventions(edit),
+    occursWithoutAction,
+    faults: edit.isRemoved || occursWithoutAction ? [] : getEditInterventions(edit),
     asides: listAsides(kind, last),
   }
 }

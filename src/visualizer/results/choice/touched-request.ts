@@ -22,7 +22,7 @@ const RESPONSE_KINDS: ReadonlySet<ResultKind> = new Set([
  * the end of a later one becomes an aside, unless it shows that the cluster is broken.
  */
 export function selectForRequest(found: readonly Candidate[], context: Context): readonly Candidate[] {
-  if (context.isRepair || !found.some((result) => isTouched(result, context))) return selectResults(found)
+  if (context.actionIsRepair || !found.some((result) => isTouched(result, context))) return selectResults(found)
 
   const isLater = ({ kind, request }: Candidate) =>
     RESPONSE_KINDS.has(kind) && request !== undefined && request.calledAt >= context.from

@@ -6,7 +6,7 @@ import type { EngineEffect, NodeState } from '#engine/simulator/protocol.ts'
 import type { CompiledStatechart } from '#engine/simulator/statechart/compiler.ts'
 import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import type { Report } from './evidence.ts'
-import { findFirstArrival, findSender, getTimersAfter, type History, type NodeEvent } from './history.ts'
+import { findFirstArrival, findSender, getTimersAfter, type CausalHistory, type NodeEvent } from './history.ts'
 import { isSameReaction } from './same-reaction.ts'
 import { getDiskAfter, type Turn } from './turns.ts'
 
@@ -28,7 +28,7 @@ interface Listed {
 }
 
 /** Returns `evidence` with its causes, and with those of the invariant's `report`. */
-export function findCauses(evidence: readonly Turn[], report: Report | undefined, history: History): Causes {
+export function findCauses(evidence: readonly Turn[], report: Report | undefined, history: CausalHistory): Causes {
   const slice = new Slice(evidence, report, history)
 
   for (const [index, nodeEvent] of [...history.nodeEvents.entries()].toReversed()) {
@@ -42,7 +42,7 @@ export function findCauses(evidence: readonly Turn[], report: Report | undefined
 }
 
 class Slice {
-  private readonly history: History
+  private readonly history: CausalHistory
   private readonly report: Report | undefined
   /** The turns that a later one needs, whatever they change. */
   private readonly required: Set<Turn>
@@ -51,7 +51,7 @@ class Slice {
   private listed: readonly Listed[] = []
   private repeatedEvents = 0
 
-  constructor(evidence: readonly Turn[], report: Report | undefined, history: History) {
+  constructor(evidence: readonly Turn[], report: Report | undefined, history: CausalHistory) {
     this.history = history
     this.report = report
     this.required = new Set(evidence)
@@ -180,7 +180,7 @@ function lacksTimer({ turn, timers: actual }: NodeEvent, timers: NodeEvent['time
 }
 
 /** Returns undefined if the code fails in that state. */
-function repeatTurn(turn: Turn, before: NodeState, { plan }: History): Turn | undefined {
+function repeatTurn(turn: Turn, before: NodeState, { plan }: CausalHistory): Turn | undefined {
   const stepper = plan.steppers.get(before.leaf.machine) as CompiledStatechart<unknown>
   try {
     // User code has a limit of work for each event object.

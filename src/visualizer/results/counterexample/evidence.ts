@@ -5,7 +5,7 @@ import { appliesWithSettings } from '#engine/simulator/protocol/settings.ts'
 import type { TraceEvent } from '#engine/simulator/trace.ts'
 import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import { uniqueBy } from '#engine/lib/lists.ts'
-import { getTimersAfter, type History, type NodeEvent } from './history.ts'
+import { getTimersAfter, type CausalHistory, type NodeEvent } from './history.ts'
 import type { Turn } from './turns.ts'
 
 /** A violation that an invariant reports. */
@@ -18,7 +18,10 @@ export interface Report {
   readonly isRepeated: (start: number, events: readonly NodeEvent[]) => boolean
 }
 
-export function findReport({ check, at = 0 }: Verdict, { plan, firstStates, nodeEvents }: History): Report | undefined {
+export function findReport(
+  { check, at = 0 }: Verdict,
+  { plan, firstStates, nodeEvents }: CausalHistory,
+): Report | undefined {
   const invariant = plan.protocol.invariants.find(({ id }) => id === check)
   if (!invariant) return undefined
 
@@ -55,7 +58,11 @@ function findLastViolation(invariant: Invariant<unknown>, state: unknown, events
 }
 
 /** Returns the turns that show a violation which no invariant reports at one of them. */
-export function findEvidence(verdict: Verdict, faults: readonly TraceEvent[], history: History): readonly Turn[] {
+export function findViolatingTurns(
+  verdict: Verdict,
+  faults: readonly TraceEvent[],
+  history: CausalHistory,
+): readonly Turn[] {
   const { trace, messages = [], operations = [] } = verdict.evidence
   const requests = history.operations.filter(({ op }) => operations.includes(op.id))
   const events = [trace, ...messages, ...requests.flatMap(({ callId, returnId }) => [callId, returnId])]
@@ -71,11 +78,11 @@ export function findEvidence(verdict: Verdict, faults: readonly TraceEvent[], hi
 const isAboutAbsence = ({ check, evidence }: Verdict): boolean =>
   evidence.trace === undefined || check === 'replicas-converge'
 
-const findTurnOf = (id = -1, { trace, turnsById }: History): Turn | undefined =>
+const findTurnOf = (id = -1, { trace, turnsById }: CausalHistory): Turn | undefined =>
   turnsById.get(id) ?? turnsById.get(trace[id]?.cause ?? -1)
 
 /** Returns the turns in which the named nodes have entered their states, and in which they or `others` change the named data. */
-function findChangesOfNodes(verdict: Verdict, others: readonly NodeId[], history: History): readonly Turn[] {
+function findChangesOfNodes(verdict: Verdict, others: readonly NodeId[], history: CausalHistory): readonly Turn[] {
   const { evidence, halves = [] } = verdict
   const named = [...(evidence.nodes ?? []), ...halves.map(({ node }) => node)]
   const listTurns = (nodes: readonly NodeId[]) =>
@@ -90,7 +97,11 @@ function findChangesOfNodes(verdict: Verdict, others: readonly NodeId[], history
   ]
 }
 
-function changesData({ before, after }: Turn, isNamed: (entry: ReplicaEntry) => unknown, { plan }: History): boolean {
+function changesData(
+  { before, after }: Turn,
+  isNamed: (entry: ReplicaEntry) => unknown,
+  { plan }: CausalHistory,
+): boolean {
   const { protocol } = plan
   if (before.context === after.context) return false
 
@@ -104,7 +115,7 @@ function changesData({ before, after }: Turn, isNamed: (entry: ReplicaEntry) => 
  * No single turn shows that something never happens, so the list has one turn of each kind. That is the last one in a
  * deadlock. If timers or requests keep the run going, it is the first one after the last fault.
  */
-function findExamples({ check }: Verdict, faults: readonly TraceEvent[], history: History): readonly Turn[] {
+function findExamples({ check }: Verdict, faults: readonly TraceEvent[], history: CausalHistory): readonly Turn[] {
   const { plan, turns } = history
   const listTurnsFrom = (id = 0) => turns.filter(({ trigger }) => trigger.id >= id)
 
@@ -120,7 +131,7 @@ export const hasRunningTimer = (nodeEvents: readonly NodeEvent[]): boolean =>
   uniqueBy(nodeEvents.toReversed(), ({ event }) => event.node).some((last) => getTimersAfter(last).size > 0)
 
 /** Returns the last request before the wait that never ends. What was finished before it is no example. */
-function findRequestOfWait(invariant: Invariant<unknown>, history: History): TraceEvent | undefined {
+function findRequestOfWait(invariant: Invariant<unknown>, history: CausalHistory): TraceEvent | undefined {
   let state = invariant.start(history.firstStates, history.plan.config)
   let start = 0
   for (const nodeEvent of history.nodeEvents) {

@@ -17,11 +17,11 @@ import { describeContrast, loadKnownFields } from './contrast.ts'
 import { differsVisibly, findDecisiveTurn, findDifference, type Decisive } from './decisive-turn.ts'
 import { loadExcerpts } from './excerpt.ts'
 import { formatSteps } from './format.ts'
-import { describeGroup, getPosition, groupTurns } from './groups.ts'
-import { recordHistory, type History } from './history.ts'
+import { describeTurnGroup, getPosition, groupTurns } from './groups.ts'
+import { recordHistory, type CausalHistory } from './history.ts'
 import { Original } from './original.ts'
 import { findPrelude } from './prelude.ts'
-import { selectEvents, type Selection } from './selection.ts'
+import { selectTurns, type Selection } from './selection.ts'
 import type { Replay, Turn } from './turns.ts'
 
 /** So many steps before the marked one also say what the original does. */
@@ -66,7 +66,7 @@ export async function explainViolation(verdict: Verdict, plan: RunPlan, options:
   const decisive = original && findDecisiveTurn(history, original, verdict.check)
   const marked = decisive ? [decisive.effect.turn] : []
   const cycle = history.turns.filter(({ at }) => cycleAt !== undefined && at >= cycleAt)
-  const selection = selectEvents(verdict, history, [...marked, ...cycle])
+  const selection = selectTurns(verdict, history, [...marked, ...cycle])
 
   const contrasts = decisive ? await findContrasts(selection.turns, decisive, original, plan) : new Map<Turn, string>()
   const listed = listSteps(verdict, selection, contrasts, cycle[0], history)
@@ -117,7 +117,7 @@ function listSteps(
   selection: Selection,
   contrasts: ReadonlyMap<Turn, string>,
   cycleStart: Turn | undefined,
-  history: History,
+  history: CausalHistory,
 ): readonly ExplainedStep[] {
   const alone = [...contrasts.keys(), cycleStart, selection.turns.at(-1)].flatMap((turn) => turn?.trigger ?? [])
   const prelude = findPrelude(verdict, selection, alone, history)
@@ -127,7 +127,7 @@ function listSteps(
   const ofTurns = groupTurns(turns, [...faults, ...alone], history).map((group) => ({
     start: getPosition(group),
     events: group.turns.map(({ trigger }) => trigger),
-    text: describeGroup(group, history),
+    text: describeTurnGroup(group, history),
     contrast: contrasts.get(group.turns[0]),
   }))
   const ofFaults = faults.map((event) => ({ start: event.id, events: [event], text: narrateEvent(event, history) }))

@@ -2,7 +2,7 @@
 import type { TraceEvent } from '#engine/simulator/trace.ts'
 import { joinWithAnd, plural } from '#engine/lib/format-text.ts'
 import { getNodeName } from '#visualizer/scene/text/format.ts'
-import { findFirstArrival, findSender, type History } from './history.ts'
+import { findFirstArrival, findSender, type CausalHistory } from './history.ts'
 import { describeTurn, ignoresMessage, isQuiet, toNamedSentence } from './sentences.ts'
 import type { Turn } from './turns.ts'
 
@@ -12,38 +12,38 @@ import type { Turn } from './turns.ts'
  * - `repeated`: one node does the same several times.
  * - `quiet`: one node only changes its fields, but it may act in the last turn, as when it has a quorum.
  */
-export interface Group {
+export interface TurnGroup {
   readonly kind: 'alike' | 'repeated' | 'quiet' | undefined
   readonly turns: readonly [Turn, ...Turn[]]
 }
 
-const getLast = ({ turns }: Group): Turn => turns.at(-1) ?? turns[0]
+const getLast = ({ turns }: TurnGroup): Turn => turns.at(-1) ?? turns[0]
 
 /** Returns the trace id by which a step is sorted. */
-export const getPosition = (group: Group): number =>
+export const getPosition = (group: TurnGroup): number =>
   (group.kind === 'quiet' ? getLast(group) : group.turns[0]).trigger.id
 
 /** No turn is joined across one of the `barriers`. A turn whose trigger is a barrier stays alone. */
 export function groupTurns(
   turns: readonly Turn[],
   barriers: readonly TraceEvent[],
-  history: History,
-): readonly Group[] {
-  const groups: Group[] = []
+  history: CausalHistory,
+): readonly TurnGroup[] {
+  const groups: TurnGroup[] = []
   const hasBarrier = (first: Turn, last: Turn) =>
     barriers.some(({ id }) => first.trigger.id <= id && id <= last.trigger.id)
-  const gathered = new Map<Turn, Group['turns']>()
+  const gathered = new Map<Turn, TurnGroup['turns']>()
 
   for (const [position, turn] of turns.entries()) {
     const earlier = gathered.get(turn)
-    const own: Group['turns'] = earlier ? [...earlier, turn] : [turn]
+    const own: TurnGroup['turns'] = earlier ? [...earlier, turn] : [turn]
     const next = turns.slice(position + 1).find(({ trigger }) => trigger.node === turn.trigger.node)
     if (next && !hasBarrier(turn, next) && leadsQuietlyTo(turn, next, history)) {
       gathered.set(next, own)
       continue
     }
 
-    const isOpen = (group: Group) => !earlier && !hasBarrier(group.turns[0], turn)
+    const isOpen = (group: TurnGroup) => !earlier && !hasBarrier(group.turns[0], turn)
     const joined = groups.map((group, index) => isOpen(group) && join(group, turn, groups.slice(index + 1), history))
 
     const index = joined.findLastIndex(Boolean)
@@ -52,12 +52,22 @@ export function groupTurns(
   return groups
 }
 
-function join(group: Group, turn: Turn, between: readonly Group[], history: History): Group | undefined {
+function join(
+  group: TurnGroup,
+  turn: Turn,
+  between: readonly TurnGroup[],
+  history: CausalHistory,
+): TurnGroup | undefined {
   const kind = findLikeness(group, turn, between, history)
   return kind && kind === (group.kind ?? kind) ? { kind, turns: [...group.turns, turn] } : undefined
 }
 
-function findLikeness(group: Group, turn: Turn, between: readonly Group[], history: History): Group['kind'] {
+function findLikeness(
+  group: TurnGroup,
+  turn: Turn,
+  between: readonly TurnGroup[],
+  history: CausalHistory,
+): TurnGroup['kind'] {
   const last = getLast(group)
   const isOfNode = (other: Turn) => other.trigger.node === turn.trigger.node
   if (between.length > 0 && !isSameBroadcast(last, turn, history)) return undefined
@@ -68,21 +78,21 @@ function findLikeness(group: Group, turn: Turn, between: readonly Group[], histo
   return describeTurn(last, history) === describeTurn(turn, history) ? 'repeated' : undefined
 }
 
-function isSameBroadcast({ trigger: a }: Turn, { trigger: b }: Turn, history: History): boolean {
+function isSameBroadcast({ trigger: a }: Turn, { trigger: b }: Turn, history: CausalHistory): boolean {
   if (a.kind !== 'deliver' || b.kind !== 'deliver') return false
 
   const sender = findSender(a, history)
   return sender !== undefined && sender === findSender(b, history)
 }
 
-function doesTheSame(a: Turn, b: Turn, history: History): boolean {
+function doesTheSame(a: Turn, b: Turn, history: CausalHistory): boolean {
   const describeWithoutName = (turn: Turn) =>
     describeTurn(turn, history).replaceAll(getNodeName(history.plan, turn.trigger.node), '')
   return describeWithoutName(a) === describeWithoutName(b)
 }
 
 /** A quiet turn sends nothing, so it can be told with its node's next turn of the same kind. */
-function leadsQuietlyTo(turn: Turn, next: Turn, history: History): boolean {
+function leadsQuietlyTo(turn: Turn, next: Turn, history: CausalHistory): boolean {
   // The step tells the sum of the changes, so no omitted turn may have changed the node in between.
   if (!isQuiet(turn, history) || turn.after.context !== next.before.context) return false
   if (turn.trigger.kind !== next.trigger.kind || findFirstArrival(next, history)) return false
@@ -92,7 +102,7 @@ function leadsQuietlyTo(turn: Turn, next: Turn, history: History): boolean {
   return isSameEvent && !ignoresMessage(turn, turn)
 }
 
-export function describeGroup({ kind, turns }: Group, history: History): string {
+export function describeTurnGroup({ kind, turns }: TurnGroup, history: CausalHistory): string {
   const [first, ...others] = turns
   if (kind === 'quiet') return describeTurn(turns.at(-1) ?? first, history, turns.slice(0, -1))
 

@@ -18,7 +18,7 @@ export interface NodeEvent {
   readonly timers: ReadonlySet<string>
 }
 
-export interface History extends Replay {
+export interface CausalHistory extends Replay {
   readonly firstStates: readonly NodeState[]
   readonly nodeEvents: readonly NodeEvent[]
   /** By the trace id of their triggers. */
@@ -29,7 +29,7 @@ export interface History extends Replay {
 
 type Observed = Omit<NodeEvent, 'turn' | 'timers'>
 
-export function recordHistory(plan: RunPlan, until: Micros): History {
+export function recordHistory(plan: RunPlan, until: Micros): CausalHistory {
   const observed: Observed[] = []
   let firstStates: readonly NodeState[] = []
   const recorder: RunStepReducer<void> = {
@@ -45,7 +45,7 @@ export function recordHistory(plan: RunPlan, until: Micros): History {
   return { ...replay, firstStates, nodeEvents: toNodeEvents(observed, turnsById), turnsById, eventsByMessage }
 }
 
-function toNodeEvents(observed: readonly Observed[], turnsById: History['turnsById']): readonly NodeEvent[] {
+function toNodeEvents(observed: readonly Observed[], turnsById: CausalHistory['turnsById']): readonly NodeEvent[] {
   const timersByNode = new Map<NodeId, ReadonlySet<string>>()
 
   return observed.map((own) => {
@@ -76,17 +76,17 @@ type MessageEvent = TraceEventOf<'deliver' | 'undelivered'>
 
 const getMessageKey = ({ from, to, type, sentAt, k }: MessageId): string => [from, to, type, sentAt, k].join()
 
-const listCopies = ({ messageId }: MessageEvent, { eventsByMessage }: History): readonly TraceEvent[] =>
+const listCopies = ({ messageId }: MessageEvent, { eventsByMessage }: CausalHistory): readonly TraceEvent[] =>
   eventsByMessage.get(getMessageKey(messageId)) ?? []
 
 /** Returns the turn that has sent a message, or its original. The script can send a message too. */
-export function findSender(event: MessageEvent, history: History): Turn | undefined {
+export function findSender(event: MessageEvent, history: CausalHistory): Turn | undefined {
   const send = listCopies(event, history).find(({ kind }) => kind === 'send')
   return history.turnsById.get(send?.cause ?? -1)
 }
 
 /** Returns the turn in which a duplicate's message has first arrived. The network's copy can overtake the original. */
-export function findFirstArrival({ trigger }: Turn, history: History): Turn | undefined {
+export function findFirstArrival({ trigger }: Turn, history: CausalHistory): Turn | undefined {
   if (trigger.kind !== 'deliver') return undefined
 
   const first = listCopies(trigger, history).find(({ kind }) => kind === 'deliver')

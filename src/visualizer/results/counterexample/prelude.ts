@@ -10,8 +10,8 @@ import { narrateEvent } from '#visualizer/scene/text/event-sentences.ts'
 import { getNodeName } from '#visualizer/scene/text/format.ts'
 import { formatRequest } from '#visualizer/scene/text/requests.ts'
 import { findViolations } from './decisive-turn.ts'
-import { findEvidence, findReport, hasRunningTimer } from './evidence.ts'
-import { findSender, type History } from './history.ts'
+import { findViolatingTurns, findReport, hasRunningTimer } from './evidence.ts'
+import { findSender, type CausalHistory } from './history.ts'
 import { isRandomLoss, type Selection } from './selection.ts'
 import { describeFacts, isOwnAlgorithm, listToldEvents, toNamedSentence } from './sentences.ts'
 import type { Turn } from './turns.ts'
@@ -32,7 +32,7 @@ export function findPrelude(
   verdict: Verdict,
   selection: Selection,
   told: readonly TraceEvent[],
-  history: History,
+  history: CausalHistory,
 ): Prelude | undefined {
   const { turns, faults, stoppedAt } = selection
   if (stoppedAt !== undefined || history.trace.length > MAX_TRACE_EVENTS) return undefined
@@ -54,10 +54,10 @@ function listPossibleEnds(
   verdict: Verdict,
   { turns, faults }: Selection,
   told: readonly TraceEvent[],
-  history: History,
+  history: CausalHistory,
 ) {
   const report = findReport(verdict, history)
-  const evidence = report ? [] : findEvidence(verdict, faults, history).filter(({ boot }) => !boot)
+  const evidence = report ? [] : findViolatingTurns(verdict, faults, history).filter(({ boot }) => !boot)
   const injected = faults.filter((event) => !isRandomLoss(event))
   const limit = Math.min(...[...told, ...injected, ...evidence.map(({ trigger }) => trigger)].map(({ id }) => id))
 
@@ -74,7 +74,7 @@ function listPossibleEnds(
 }
 
 /** Goes back from `end` until no listed message is in flight. */
-function findPause(end: TraceEvent, turns: readonly Turn[], history: History): TraceEvent {
+function findPause(end: TraceEvent, turns: readonly Turn[], history: CausalHistory): TraceEvent {
   const sender = turns
     .flatMap(
       ({ trigger }) => (trigger.id >= end.id && trigger.kind === 'deliver' && findSender(trigger, history)) || [],
@@ -84,7 +84,7 @@ function findPause(end: TraceEvent, turns: readonly Turn[], history: History): T
 }
 
 /** Returns true if the earlier work is over, or has elected a leader. Nothing tells that of a user's own algorithm. */
-function isSettledAt(end: TraceEvent, history: History): boolean {
+function isSettledAt(end: TraceEvent, history: CausalHistory): boolean {
   if (isOwnAlgorithm(history.plan) && listRequests(history.trace.slice(0, end.id)).length === 0) return false
 
   const earlier = history.nodeEvents.filter(({ event }) => event.traceId < end.id)
@@ -97,7 +97,7 @@ const listRequests = (events: readonly TraceEvent[]): readonly Request[] =>
   events.filter((event) => event.kind === 'call')
 
 /** Simulates the run without the requests before `end`. The same later requests must lead to the violation. */
-function happensWithoutRequests({ check }: Verdict, end: TraceEvent, history: History): boolean {
+function happensWithoutRequests({ check }: Verdict, end: TraceEvent, history: CausalHistory): boolean {
   if (listRequests(history.trace.slice(0, end.id)).length === 0) return true
 
   const trace: TraceEvent[] = []
@@ -117,13 +117,13 @@ function withoutRequestsBefore(time: Micros, plan: RunPlan): RunPlan {
   return { ...plan, script, workload: plan.workload.filter(isLater) }
 }
 
-const nameRequest = ({ node, op }: Request, { plan }: History): string =>
+const nameRequest = ({ node, op }: Request, { plan }: CausalHistory): string =>
   `${getNodeName(plan, node)}’s ${quote(formatRequest(op, plan))}`
 
 const quote = (text: string): string => `“${text.replaceAll('“', '‘').replaceAll('”', '’')}”`
 
 /** Later steps rely on who the leader is, so the prelude tells what each node has done as it became one. */
-function describeLeaders(end: TraceEvent, history: History): readonly string[] {
+function describeLeaders(end: TraceEvent, history: CausalHistory): readonly string[] {
   const { plan } = history
   const leads = (state: NodeState) => plan.protocol.view(state).kind === 'leader'
   const takeovers = history.turns.filter(
@@ -137,7 +137,7 @@ function describeLeaders(end: TraceEvent, history: History): readonly string[] {
   })
 }
 
-function describeRequests(end: TraceEvent, history: History): readonly string[] {
+function describeRequests(end: TraceEvent, history: CausalHistory): readonly string[] {
   const names = listRequests(history.trace.slice(0, end.id)).map((request) => nameRequest(request, history))
   if (names.length === 0) return []
 

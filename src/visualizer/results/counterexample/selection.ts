@@ -4,8 +4,8 @@ import type { InterventionKind } from '#engine/simulator/faults/interventions.ts
 import type { RunPlan } from '#engine/simulator/plan.ts'
 import { isCaptionWorthy, isUnscriptedCrash, type TraceEvent, type TraceEventOf } from '#engine/simulator/trace.ts'
 import { findCauses, type Causes } from './causes.ts'
-import { findEvidence, findReport } from './evidence.ts'
-import { findSender, listSentMessages, recordHistory, type History } from './history.ts'
+import { findViolatingTurns, findReport } from './evidence.ts'
+import { findSender, listSentMessages, recordHistory, type CausalHistory } from './history.ts'
 import { isOwnAlgorithm, listToldEvents } from './sentences.ts'
 import type { Turn } from './turns.ts'
 
@@ -15,13 +15,13 @@ export interface Selection extends Causes {
 }
 
 /** Returns the causes of a violation, and of the turns in `wanted`. */
-export function selectEvents(verdict: Verdict, history: History, wanted: readonly Turn[] = []): Selection {
+export function selectTurns(verdict: Verdict, history: CausalHistory, wanted: readonly Turn[] = []): Selection {
   const report = findReport(verdict, history)
   const end = history.nodeEvents[report?.index ?? -1]?.event.step ?? Infinity
   const trace = history.trace.filter(({ step }) => step <= end)
   const faults = trace.filter((event) => isFault(event, history))
 
-  const evidence = report ? [] : findEvidence(verdict, faults, history)
+  const evidence = report ? [] : findViolatingTurns(verdict, faults, history)
   const senders = faults.flatMap((event) => (event.kind === 'undelivered' && findSender(event, history)) || [])
   const { turns, stoppedAt } = findCauses([...wanted, ...evidence, ...senders], report, history)
 
@@ -34,7 +34,7 @@ export function selectEvents(verdict: Verdict, history: History, wanted: readonl
 /** Returns the main note or the response of each listed turn that has one. Playback tells a few of them. */
 export function listKeyEvents(verdict: Verdict, plan: RunPlan): readonly TraceEvent[] {
   const history = recordHistory(plan, verdict.at ?? plan.endsAt)
-  const { turns } = selectEvents(verdict, history)
+  const { turns } = selectTurns(verdict, history)
   return turns.flatMap(({ trigger }) => history.eventsByCause.get(trigger.id)?.findLast(isCaptionWorthy) ?? [])
 }
 
@@ -53,7 +53,7 @@ const IMPLIED_ACTIONS: ReadonlySet<InterventionKind> = new Set([
 ])
 
 /** A fault often matters because of what it prevents, which no turn shows. So all are listed: the search has shrunk them. */
-function isFault(event: TraceEvent, { plan }: History): boolean {
+function isFault(event: TraceEvent, { plan }: CausalHistory): boolean {
   if (event.kind === 'undelivered') return event.why === 'dropped'
 
   const entry = event.kind === 'script' && event.applied ? plan.script[event.line] : undefined
@@ -61,14 +61,14 @@ function isFault(event: TraceEvent, { plan }: History): boolean {
 }
 
 /** No fault tells which messages a lossy link loses. */
-const isLossOf = (turns: ReadonlySet<Turn | undefined>, event: TraceEvent, history: History): boolean =>
+const isLossOf = (turns: ReadonlySet<Turn | undefined>, event: TraceEvent, history: CausalHistory): boolean =>
   isRandomLoss(event) && turns.has(findSender(event, history))
 
 export const isRandomLoss = (event: TraceEvent): event is TraceEventOf<'undelivered'> =>
   event.kind === 'undelivered' && event.why === 'lost'
 
 /** A first start that sends and decides nothing only gives a node its initial state. */
-function isPlainStart(turn: Turn, history: History): boolean {
+function isPlainStart(turn: Turn, history: CausalHistory): boolean {
   const { trigger, before, after } = turn
   if (trigger.kind !== 'start' || trigger.isRestart) return false
   if (listSentMessages(turn, history).length > 0 || listToldEvents(turn, history).length > 0) return false

@@ -15,7 +15,7 @@ import {
   toSentence,
   withNodeDisplayNames,
 } from '#visualizer/scene/text/event-sentences.ts'
-import { findFirstArrival, listSentMessages, type History } from './history.ts'
+import { findFirstArrival, listSentMessages, type CausalHistory } from './history.ts'
 import { mergeOpening } from './retelling.ts'
 import { getEarlierState, type listSends, type Reaction, type Replay, type Turn } from './turns.ts'
 
@@ -23,7 +23,7 @@ import { getEarlierState, type listSends, type Reaction, type Replay, type Turn 
 const MAX_VALUE_CHARS = 160
 
 /** `gathered` are the node's quiet turns just before this one, such as the first replies of a quorum. */
-export function describeTurn(turn: Turn, history: History, gathered: readonly Turn[] = []): string {
+export function describeTurn(turn: Turn, history: CausalHistory, gathered: readonly Turn[] = []): string {
   const opening = describeTrigger(turn, history, gathered)
   const told = listToldEvents(turn, history).map((event) => narrateEvent(event, history))
   const merged = told[0] && mergeOpening(opening, told[0], turn, history.plan)
@@ -41,7 +41,7 @@ const toSentences = (subject: string, predicates: readonly (string | undefined)[
   predicates.filter(Boolean).map((text, index) => toNamedSentence(`${index > 0 ? 'It' : subject} ${text}`, plan))
 
 /** Returns true for a receipt or a timeout that has nothing to tell but a change of fields. */
-export function isQuiet(turn: Turn, history: History): boolean {
+export function isQuiet(turn: Turn, history: CausalHistory): boolean {
   const { trigger, before, after } = turn
   if (trigger.kind !== 'deliver' && trigger.kind !== 'timer') return false
   if (before.leaf.path !== after.leaf.path || findFirstArrival(turn, history)) return false
@@ -52,7 +52,7 @@ export function isQuiet(turn: Turn, history: History): boolean {
 
 export const toNamedSentence = (text: string, plan: RunPlan): string => toSentence(withNodeDisplayNames(text, plan))
 
-function describeTrigger(turn: Turn, history: History, gathered: readonly Turn[]): string {
+function describeTrigger(turn: Turn, history: CausalHistory, gathered: readonly Turn[]): string {
   const { trigger } = turn
   if (trigger.kind === 'timer') {
     // The search fires every timer by hand, which is no part of the explanation.
@@ -88,7 +88,7 @@ export function describeFacts(turn: Turn, { after, effects }: Reaction, { protoc
 }
 
 /** Returns a predicate on what a turn changes, unless its notes tell that. */
-function describeDecision(turn: Turn, history: History, gathered: readonly Turn[]): string | undefined {
+function describeDecision(turn: Turn, history: CausalHistory, gathered: readonly Turn[]): string | undefined {
   const { plan } = history
   const isTold = listToldEvents(turn, history).length > 0
   const sends = listSentMessages(turn, history).length > 0
@@ -146,7 +146,7 @@ export function ignoresMessage({ trigger, before }: Turn, { after, effects }: Re
   return before.leaf.path === after.leaf.path && before.context === after.context
 }
 
-function describeSends(turn: Turn, history: History): string | undefined {
+function describeSends(turn: Turn, history: CausalHistory): string | undefined {
   const sends = formatSends(listSentMessages(turn, history), history.plan)
   return sends && `${turn.isOverridden ? 'is Byzantine and ' : ''}sends ${sends}`
 }

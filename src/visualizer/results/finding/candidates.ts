@@ -45,7 +45,7 @@ export function findCandidates(context: Context): readonly Candidate[] {
     dismissed,
   )
 
-  const ofAction = kept.filter(({ isUsual }) => !isUsual)
+  const ofAction = kept.filter(({ occursInBaseline }) => !occursInBaseline)
   if (ofAction.some((candidate) => outranks(candidate, 'tolerated'))) return kept
 
   // Whatever a protocol dismisses, a fault that changes a response is not tolerated.
@@ -116,7 +116,7 @@ function findOwn(context: Context): readonly Candidate[] {
   return found.map((finding) => ({
     ...toCandidate(finding, context),
     isNamed: true,
-    isUsual: isHarm(finding) && usual.some((other) => isRepetition(finding, other, context)),
+    occursInBaseline: isHarm(finding) && usual.some((other) => isRepetition(finding, other, context)),
   }))
 }
 
@@ -131,5 +131,5 @@ function findUsual(context: Context): readonly Finding[] {
   if (!other) return []
 
   const runs = { run: baseline, history: { ...baseline, ...context.getBaselineHistory() }, previous: baseline }
-  return askProtocol({ ...context, ...runs, action: other, isRepair: false, delayed: undefined })
+  return askProtocol({ ...context, ...runs, action: other, actionIsRepair: false, delayed: undefined })
 }

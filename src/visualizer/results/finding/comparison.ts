@@ -26,7 +26,7 @@ export interface Comparison {
   readonly action: Intervention
   /** The user's faults and repairs at the instant of `action`. They are judged together. */
   readonly simultaneous: readonly Intervention[]
-  readonly isRepair: boolean
+  readonly actionIsRepair: boolean
   /** True if the edit is no fault and no repair, such as a new setting or a fault that was removed. */
   readonly isOtherEdit: boolean
   readonly from: Micros
@@ -123,7 +123,7 @@ export function createComparison(
     rules,
     action,
     simultaneous,
-    isRepair: repairs,
+    actionIsRepair: repairs,
     isOtherEdit,
     from,
     fault,
@@ -165,7 +165,7 @@ export function compareOtherRun(other: Run, faultless: Run, comparison: Comparis
     action,
     fault: action,
     simultaneous: [action],
-    isRepair: isRepair(action),
+    actionIsRepair: isRepair(action),
     repaired: [],
     delayed: undefined,
     since: history.from,

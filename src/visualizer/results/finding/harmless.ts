@@ -24,7 +24,7 @@ import {
 
 export const findHarmless: Finder = (context) => {
   if (context.isOtherEdit) return []
-  const finding = context.isRepair ? findRecovery(context) : findTolerance(context)
+  const finding = context.actionIsRepair ? findRecovery(context) : findTolerance(context)
   return finding ? [finding] : []
 }
 
@@ -73,13 +73,13 @@ function findCompletedWork(context: Context): Omit<Finding, 'kind'> | undefined 
 }
 
 function findSuccess(context: Context): OperationRecord | undefined {
-  const { action, from, isRepair } = context
+  const { action, from, actionIsRepair } = context
   const endsAt = findEndOfFault(context)
   const succeeded = getRequests(context).filter(({ outcome, calledAt }) => outcome === 'ok' && calledAt < endsAt)
 
   // The response to an earlier request may have been in flight already, so a new request shows more.
   const next = 'sentAtMs' in action ? undefined : succeeded.find(({ calledAt }) => calledAt >= from)
-  const affected = isRepair ? findUnblocked(succeeded, context) : findHitRequest(succeeded, context)
+  const affected = actionIsRepair ? findUnblocked(succeeded, context) : findHitRequest(succeeded, context)
   return affected ?? next ?? succeeded[0]
 }
 

@@ -118,12 +118,12 @@ function getNewTakeovers(context: Context): readonly Takeover[] {
   const takeovers = getTakeovers(context.run)
   // A takeover that only a repair makes possible is its result, even if the run without the fault has it too.
   const usual = getTakeovers(context.previous).length > 0 ? getDueTakeovers(context) : []
-  const isUsual = ({ start }: Takeover, index: number) => {
+  const occursInBaseline = ({ start }: Takeover, index: number) => {
     const other = usual[index]?.start
     return other?.node === start.node && other.at < getNextActionTime(start.at, context)
   }
 
-  const first = takeovers.find((takeover, index) => !isUsual(takeover, index))
+  const first = takeovers.find((takeover, index) => !occursInBaseline(takeover, index))
   if (!first) return []
   const until = getNextActionTime(first.start.at, context)
   return takeovers.filter(({ start }) => start.at >= first.start.at && start.at < until)
@@ -131,8 +131,11 @@ function getNewTakeovers(context: Context): readonly Takeover[] {
 
 export const findTakeovers: Finder = (context) => {
   const takeovers = getNewTakeovers(context)
-  const isUsual = keepRepeating(getTakeovers(context.baseline), context) && keepRepeating(takeovers, context)
-  const findings = takeovers.map((takeover, index) => ({ ...toFailover(takeover, index + 1, context), isUsual }))
+  const occursInBaseline = keepRepeating(getTakeovers(context.baseline), context) && keepRepeating(takeovers, context)
+  const findings = takeovers.map((takeover, index) => ({
+    ...toFailover(takeover, index + 1, context),
+    occursInBaseline,
+  }))
 
   const repeated = findings[MIN_REPEATS - 1]
   if (!repeated || !keepRepeating(takeovers, context)) return findings
@@ -178,7 +181,7 @@ function findRemainingLeader({ at, group }: RoleChange, run: Observation): NodeI
 }
 
 export const findStepDown: Finder = (context) => {
-  const { run, previous, isRepair, from } = context
+  const { run, previous, actionIsRepair, from } = context
   const usual = getStepDowns(previous).map(({ node }) => node)
   const stepDown = getStepDowns(run).find(({ node }) => !usual.includes(node))
   if (!stepDown) return []
@@ -186,7 +189,7 @@ export const findStepDown: Finder = (context) => {
   const leader = findRemainingLeader(stepDown, run)
   const wasStale =
     leader !== undefined && getTenures(run).some(({ start }) => start.node === leader && start.at <= from)
-  const isRecovery = isRepair && wasStale && stepDown.at < getNextActionTime(from, context)
+  const isRecovery = actionIsRepair && wasStale && stepDown.at < getNextActionTime(from, context)
   const kind = isRecovery ? 'recovered' : 'side-effect'
   return [{ ...aboutLeader(stepDown), kind, what: { is: 'stepDown', leader }, undelivered: [] }]
 }

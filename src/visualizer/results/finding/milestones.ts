@@ -59,10 +59,10 @@ export function findFirstOutput(reached: readonly ReachedMilestone[]) {
 }
 
 export const findMilestoneChanges: Finder = (comparison) => {
-  const { run, baseline, previous, isRepair } = comparison
+  const { run, baseline, previous, actionIsRepair } = comparison
   const reached = getMilestones(run, comparison)
   const missing = findMissing(reached, getMilestones(baseline, comparison), comparison)
-  if (isRepair) return missing
+  if (actionIsRepair) return missing
 
   const others = getMilestones(previous, comparison)
   return [...missing, ...findUnexpected(reached, others, comparison), ...findDelayed(reached, others, comparison)]

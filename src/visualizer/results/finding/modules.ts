@@ -15,7 +15,7 @@ type Entry = TraceEventOf<'state'>
 
 export function completeForModule(findings: readonly Finding[], context: Context): readonly Finding[] {
   const completed = findings.map((finding) => completeViolation(finding, context))
-  const ofAction = completed.filter(({ isUsual }) => !isUsual)
+  const ofAction = completed.filter(({ occursInBaseline }) => !occursInBaseline)
   if (context.isOtherEdit || ofAction.some(({ kind }) => kind === 'blocked')) return completed
 
   const progress = findStranded(context) ?? findHeldWait(context) ?? findRelease(context) ?? findOtherEnd(context)
@@ -126,7 +126,7 @@ function findHeldWait(context: Context): Finding | undefined {
 
 /** Finds that a repair lets a server leave the state in which it would have stayed. */
 function findRelease(context: Context): Finding | undefined {
-  if (!context.isRepair) return undefined
+  if (!context.actionIsRepair) return undefined
 
   const exits = listMissedExits(context.previous, context.run, context)
   const [first] = exits.toSorted((a, b) => a.at - b.at)
@@ -147,10 +147,10 @@ function findEndOfWait({ run, previous, from, dueAt }: Context): Finding | undef
 
 /** Finds servers that end in a state which they do not enter without the action, such as “aborted”. */
 function findOtherEnd(context: Context): Finding | undefined {
-  const { run, previous, plan, dueAt, isRepair } = context
+  const { run, previous, plan, dueAt, actionIsRepair } = context
   const entries = getServerEntries(run)
   const usualEntries = getServerEntries(previous)
-  if (isRepair || [...entries, ...usualEntries].some(({ at }) => at > dueAt)) return undefined
+  if (actionIsRepair || [...entries, ...usualEntries].some(({ at }) => at > dueAt)) return undefined
 
   const getEnd = (side: ObservedRun, node: NodeId) =>
     side.serversAt(side.to).find(({ id, up }) => id === node && up === 'up')?.leaf.path
@@ -177,8 +177,8 @@ function findOtherEnd(context: Context): Finding | undefined {
 }
 
 /** A server may take a token or a role with it, even if the run has no work left that would show it. */
-function findStop({ run, action, isRepair, from, second }: Context): Finding | undefined {
-  const applied = isRepair ? undefined : run.actions.find(({ entry }) => entry === action)
+function findStop({ run, action, actionIsRepair, from, second }: Context): Finding | undefined {
+  const applied = actionIsRepair ? undefined : run.actions.find(({ entry }) => entry === action)
   const server = applied && run.serversAt(from - 1).find(({ id, up }) => up !== 'down' && interrupts(applied, id))
   if (!server) return undefined
 

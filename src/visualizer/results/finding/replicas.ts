@@ -59,14 +59,14 @@ export const findDivergence: Finder = (comparison) => {
   const [first, second] = pair
   const left = first.holders.filter((id) => second.lacking.includes(id))
   const right = second.holders.filter((id) => first.lacking.includes(id))
-  const isUsual = findMutualGaps(getLasting(baseline)) !== undefined
-  const undelivered = isUsual
+  const occursInBaseline = findMutualGaps(getLasting(baseline)) !== undefined
+  const undelivered = occursInBaseline
     ? []
     : run.undelivered.filter((lost) => left.includes(lost.from) && right.includes(lost.to))
   const earlier = getGaps(run, from - 1).map(toKey)
   const isOld = pair.every((gap) => earlier.includes(toKey(gap)))
   const what = { is: 'divergence', sides: [left, right], copies: [first.copy, second.copy], isOld } as const
-  return [{ kind: 'diverged', at, nodes: [...left, ...right], subject: REPLICAS, undelivered, what, isUsual }]
+  return [{ kind: 'diverged', at, nodes: [...left, ...right], subject: REPLICAS, undelivered, what, occursInBaseline }]
 }
 
 /** Leaves out the servers that catch up without the repair too, unless all do. */

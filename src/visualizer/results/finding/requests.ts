@@ -104,8 +104,8 @@ function hasChanged(request: OperationRecord, { baseline, second }: Comparison):
 
 /** After a repair, a request that was lost earlier does not show that the system is still blocked. */
 function isOutdated(request: OperationRecord, requests: readonly OperationRecord[], comparison: Comparison): boolean {
-  const { isRepair, from } = comparison
-  if (!isRepair || request.calledAt >= from) return false
+  const { actionIsRepair, from } = comparison
+  if (!actionIsRepair || request.calledAt >= from) return false
 
   const isFollowed = requests.some(({ client, calledAt }) => client === request.client && calledAt > request.calledAt)
   const isServiceBack = requests.some(({ calledAt, outcome }) => calledAt >= from && outcome === 'ok')
@@ -136,7 +136,7 @@ export function findRequestOf(send: number, requests: readonly OperationRecord[]
 }
 
 function compareRequest(request: OperationRecord, comparison: Comparison): readonly Finding[] {
-  const { baseline, previous, isRepair } = comparison
+  const { baseline, previous, actionIsRepair } = comparison
   const expected = findCounterpart(request, baseline) ?? request
   const undelivered = getUndeliveredOfRequest(request, comparison)
   if (!hasResponse(request)) return [findMissingResponse(request, expected, undelivered, comparison)]
@@ -145,7 +145,7 @@ function compareRequest(request: OperationRecord, comparison: Comparison): reado
   if (request.outcome === 'failed' && expected.outcome === 'ok')
     return [{ ...about, kind: 'rejected', what: { is: 'failure', request } }]
 
-  const usual = isRepair ? undefined : findCounterpart(request, previous)
+  const usual = actionIsRepair ? undefined : findCounterpart(request, previous)
   return usual ? compareResponses(request, usual, comparison).map((difference) => ({ ...about, ...difference })) : []
 }
 

@@ -80,7 +80,7 @@ export function findLostWrites({ run, baseline, since, from }: Comparison): read
     const events = writes.flatMap((write) => findLoss(write, run, at)?.traceId ?? [])
     const nodes = getClients(writes)
     // What the action destroys at once is its own doing, even if it would be lost later.
-    const isUsual = at > from && writes.every(({ op }) => usual.has(op.id))
+    const occursInBaseline = at > from && writes.every(({ op }) => usual.has(op.id))
     return {
       kind: 'lost-write',
       at,
@@ -89,7 +89,7 @@ export function findLostWrites({ run, baseline, since, from }: Comparison): read
       what,
       events,
       check: DURABILITY_CHECK,
-      isUsual,
+      occursInBaseline,
     }
   })
 }
@@ -115,7 +115,7 @@ export function findUnavailableWrites({ run, baseline }: Comparison): readonly F
   })
 
   const usual = getIds(getUnavailableWrites(baseline, baseline.to))
-  const isUsual = writes.every(({ op }) => usual.has(op.id))
+  const occursInBaseline = writes.every(({ op }) => usual.has(op.id))
   const holders = [...new Set(writes.flatMap(getHolders))]
   const what = { is: 'unavailableWrites', writes, holders, leader } as const
   return [
@@ -125,7 +125,7 @@ export function findUnavailableWrites({ run, baseline }: Comparison): readonly F
       nodes: leader === undefined ? holders : [leader],
       ...aboutWrite(request),
       what,
-      isUsual,
+      occursInBaseline,
     },
   ]
 }
@@ -148,13 +148,13 @@ export const getViolators = (verdict: Verdict | undefined): readonly NodeId[] =>
 export function isViolatedAfter(verdict: Verdict | undefined, comparison: Comparison): boolean {
   if (verdict?.holds !== false) return false
 
-  const { from, isRepair } = comparison
+  const { from, actionIsRepair } = comparison
   const { until } = verdict
   if (getStart(verdict) >= from) return true
   if (until === undefined) return isSplitBrain(verdict, comparison)
 
   // A violation that a repair ends is not its result. A verdict keeps only the end of a repeated one.
-  return until > from && !(isRepair && wasUnderWay(verdict, comparison))
+  return until > from && !(actionIsRepair && wasUnderWay(verdict, comparison))
 }
 
 /** Returns true if a violation begins again in one run, while it has simply gone on in the `other`. */
@@ -174,10 +174,10 @@ export function findViolations(comparison: Comparison): readonly Finding[] {
 function findViolation(last: Verdict, comparison: Comparison): readonly Finding[] {
   const { run, baseline, plan } = comparison
   const { check } = last
-  const isUsual = isViolatedAnyway(last, comparison)
+  const occursInBaseline = isViolatedAnyway(last, comparison)
   const at = findFirstTime(run, (time) => isViolatedAfter(getVerdict(run, check, time), comparison))
   const verdict = getVerdict(run, check, at) ?? last
-  if (isUsual && !isNews(verdict, last, comparison)) return []
+  if (occursInBaseline && !isNews(verdict, last, comparison)) return []
 
   const usual = getVerdict(baseline, check, at)
   const violation: Finding = {
@@ -189,7 +189,7 @@ function findViolation(last: Verdict, comparison: Comparison): readonly Finding[
     events: getEvidenceEvents(verdict, run),
     undelivered: [],
     check,
-    isUsual: isUsual || isUninterrupted(usual, verdict) || hasBegunToo(usual, verdict, comparison),
+    occursInBaseline: occursInBaseline || isUninterrupted(usual, verdict) || hasBegunToo(usual, verdict, comparison),
   }
 
   if (isSplitBrain(verdict, comparison)) return findRivals(violation, verdict, last.until, comparison)

@@ -128,8 +128,8 @@ function findStandstill(context: Context): Finding | undefined {
 
 /** Finds that a repair ends a standstill. */
 function findResumption(context: Context): Finding | undefined {
-  const { run, previous, isRepair, dueAt } = context
-  if (!isRepair || getServerEntries(previous).some(({ at }) => at > dueAt)) return undefined
+  const { run, previous, actionIsRepair, dueAt } = context
+  if (!actionIsRepair || getServerEntries(previous).some(({ at }) => at > dueAt)) return undefined
 
   const [entry] = findRecurring(run, previous, context)
   return (

@@ -55,9 +55,9 @@ function toMessageMark(missing: MissingMessage, { since, context }: Candidate): 
   return { ...mark, send: missing.send, since: missing.at, until }
 }
 
-function markDelayedMessage({ kind, isUsual, context }: Candidate): readonly MessageMark[] {
+function markDelayedMessage({ kind, occursInBaseline, context }: Candidate): readonly MessageMark[] {
   const { delayed, formatMessage } = context
-  if (!delayed || isUsual || kind === 'blocked' || !WAITING_KINDS.has(kind)) return []
+  if (!delayed || occursInBaseline || kind === 'blocked' || !WAITING_KINDS.has(kind)) return []
 
   const { from, to, send, message, dueAt, at } = delayed
   const mark = { is: 'message', from, to, send } as const

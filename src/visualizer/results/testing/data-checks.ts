@@ -96,11 +96,11 @@ function checkRequest(
 }
 
 function checkRequestWithoutEdit(
-  { kind, subject: { request }, isAnyway }: Result,
+  { kind, subject: { request }, occursWithoutAction }: Result,
   evidence: Evidence,
 ): string | undefined {
   const { withEdit, withoutEdit, until, isRepair } = evidence
-  if (request === undefined || isRepair || isAnyway) return undefined
+  if (request === undefined || isRepair || occursWithoutAction) return undefined
 
   const call = withEdit().callAt(request, until)
   const getUsual = () => withoutEdit().callAt(request, until)
@@ -133,7 +133,7 @@ function checkWrite(result: Result, evidence: Evidence): string | undefined {
     kind,
     subject: { request },
     since,
-    isAnyway,
+    occursWithoutAction,
     isEnding,
   } = result
   const { withEdit, withoutEdit, until, isRepair } = evidence
@@ -142,7 +142,8 @@ function checkWrite(result: Result, evidence: Evidence): string | undefined {
   if (kind === 'unavailable-write') return undefined
 
   if (!isMissing(withEdit(), request, since)) return 'The write is not lost yet'
-  if (isAnyway) return isMissing(withoutEdit(), request, until) ? undefined : 'The write survives without the edit'
+  if (occursWithoutAction)
+    return isMissing(withoutEdit(), request, until) ? undefined : 'The write survives without the edit'
 
   // What the edit destroys at once is its own doing, even if it would be lost later.
   const deadline = since === evidence.from ? since : until
@@ -161,7 +162,7 @@ const violates = (run: Run, check: string, at: Micros): boolean =>
   getViolations(run, at).some((verdict) => verdict.check === check)
 
 function checkViolation(result: Result, evidence: Evidence): string | undefined {
-  const { kind, check, since, isAnyway } = result
+  const { kind, check, since, occursWithoutAction } = result
   const { run, runWithout, withEdit, withoutEdit, from, until, shownUntil, isRepair } = evidence
   if (result.isEnding || check === DURABILITY_CHECK) return undefined
   if (check === undefined) {
@@ -171,12 +172,13 @@ function checkViolation(result: Result, evidence: Evidence): string | undefined 
 
   if (!withEdit().canDecide(check) || isSilentSplitBrain(result, evidence)) {
     if (!violates(run, check, since)) return `${check} is not violated`
-    const isDecided = isAnyway && shownUntil === until
+    const isDecided = occursWithoutAction && shownUntil === until
     return isDecided && !violates(runWithout(), check, until) ? `${check} holds without the edit` : undefined
   }
 
   if (!withEdit().isViolatedAt(check, since)) return `${check} is not violated`
-  if (isAnyway) return withoutEdit().isViolatedAt(check, until) ? undefined : `${check} holds without the edit`
+  if (occursWithoutAction)
+    return withoutEdit().isViolatedAt(check, until) ? undefined : `${check} holds without the edit`
   const isUsual =
     !isRepair && since > from && withoutEdit().isViolatedAt(check, since) && hasSameViolators(result, evidence)
   return isUsual ? `${check} is violated without the edit too` : undefined
@@ -198,7 +200,7 @@ function hasSameViolators({ check, since }: Result, { run, runWithout }: Evidenc
 
 /** At a scenario's end, exactly one of the two runs has the harm that the edit prevents or causes, or else both do. */
 function checkEnding(result: Result, { run, atEnd }: Evidence): string | undefined {
-  const { kind, check, at, isAnyway } = result
+  const { kind, check, at, occursWithoutAction } = result
   const { runWithout } = atEnd
   if (!result.isEnding) return undefined
 
@@ -208,7 +210,7 @@ function checkEnding(result: Result, { run, atEnd }: Evidence): string | undefin
   if (check !== undefined) {
     const [now, usual] = [run, runWithout()].map((side) => violates(side, check, at))
     const isPrevented = kind === 'prevented'
-    return now !== isPrevented && usual === (isPrevented || isAnyway)
+    return now !== isPrevented && usual === (isPrevented || occursWithoutAction)
       ? undefined
       : `The edit does not do that to ${check}`
   }
@@ -216,7 +218,7 @@ function checkEnding(result: Result, { run, atEnd }: Evidence): string | undefin
     return getStakes(run) === getStakes(runWithout()) ? 'The stakes are the same' : undefined
   if (kind === 'lost-write') {
     const lost = countLost(atEnd.withEdit)
-    return lost > 0 && isAnyway === (lost === countLost(atEnd.withoutEdit))
+    return lost > 0 && occursWithoutAction === (lost === countLost(atEnd.withoutEdit))
       ? undefined
       : `The oracle counts ${lost} lost writes`
   }

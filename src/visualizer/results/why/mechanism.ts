@@ -54,7 +54,7 @@ export function rankMechanism(results: readonly Result[], context: Context, hist
 }
 
 /** The steps of an outage have played after the fault that has caused it. */
-const isOldFailure = ({ isAnyway, kind }: Result): boolean => isAnyway && !UNSAFE_KINDS.has(kind)
+const isOldFailure = ({ occursWithoutAction, kind }: Result): boolean => occursWithoutAction && !UNSAFE_KINDS.has(kind)
 
 /** Two results may have the same cause. */
 function withoutRepetitions(groups: readonly Group[]): readonly Group[] {

@@ -50,7 +50,7 @@ export function describeStoppedMessages(messages: readonly UndeliveredMessage[],
  * that those have stopped. If there is none, and only one such fault, it is that fault.
  */
 export function describeCause(finding: Finding, context: Context): string | undefined {
-  if (finding.isUsual || context.isOtherEdit) return undefined
+  if (finding.occursInBaseline || context.isOtherEdit) return undefined
 
   const stopped = getStoppedMessages(finding.undelivered, context)
   const isOldLoss = stopped.some(({ at }) => at < context.from)
@@ -91,7 +91,7 @@ function describeOnlyFault({ at, what }: Finding, context: Context): string | un
   const [fault, other] = faults
   if (!fault || other || fault.at > at) return undefined
   // A repaired fault may only have changed how the other faults strike.
-  if (context.isRepair && baseline.actions.some(({ entry }) => isFault(entry))) return undefined
+  if (context.actionIsRepair && baseline.actions.some(({ entry }) => isFault(entry))) return undefined
   if (delayed) return delayed.dueAt <= at ? `${delayed.name} is delayed` : undefined
 
   const dropped = getDropped(context)

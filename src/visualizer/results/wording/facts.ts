@@ -26,9 +26,9 @@ export function getVerdictOf(what: CheckFact, { run, plan }: Context): Verdict |
   return verdict && 'staleRead' in what ? toStaleReadVerdict(what.staleRead, verdict, plan) : verdict
 }
 
-export function nameAction({ isOtherEdit, isRepair }: Context): string {
+export function nameAction({ isOtherEdit, actionIsRepair }: Context): string {
   if (isOtherEdit) return 'this change'
-  return isRepair ? 'this repair' : 'this fault'
+  return actionIsRepair ? 'this repair' : 'this fault'
 }
 
 export function describeFact(finding: Finding, context: Context): string {
@@ -127,7 +127,7 @@ export function describeFact(finding: Finding, context: Context): string {
 /** Returns the one line that the caption shows until there is a result. */
 const askQuestion = (context: Context): string =>
   context.rules?.question?.(context) ??
-  (context.isRepair ? 'Does the system recover?' : 'Does the system keep working?')
+  (context.actionIsRepair ? 'Does the system recover?' : 'Does the system keep working?')
 
 const getTitle = ({ plan }: Context): string => plan.protocol.leaderTitle ?? 'leader'
 

@@ -8,9 +8,9 @@ import { describeStoppedMessages } from './causes.ts'
 
 /** Says why an action makes no difference, or else what has been compared. */
 export function describeNoDifference({ undelivered }: Finding, context: Context): string {
-  const { isRepair, isOtherEdit } = context
+  const { actionIsRepair, isOtherEdit } = context
   if (isOtherEdit) return 'no request ends differently with this change'
-  if (isRepair) return describeFutileRepair(context)
+  if (actionIsRepair) return describeFutileRepair(context)
   if (isIdle(context)) return 'the nodes were already idle, and send no more messages'
 
   const loss = describeStoppedMessages(undelivered, context)

@@ -83,7 +83,7 @@ function isExplainedByFault({ kind, what }: Statement, context: Context): boolea
   // The cause may be the changed code, and not a message.
   if (offers(context.plan.protocol, 'original')) return false
   if (kind !== 'side-effect') return true
-  if (context.isRepair) return false
+  if (context.actionIsRepair) return false
 
   // A lost message or a slow server does not explain why something goes better.
   const isEarlier = what.is === 'shifted' && what.by < 0

@@ -23,19 +23,19 @@ import { describeCandidate } from './reasons.ts'
 
 /** Returns all that there is to say beside a result's sentence, as clauses. `detail` is the protocol's own remark. */
 export function listRemarks(result: Candidate, detail: string | undefined, context: Context): readonly Remark[] {
-  const { kind, what, since, ending, asides, isAnyway } = result
+  const { kind, what, since, ending, asides, occursWithoutAction } = result
   const { delayed, plan } = context
   return [
     ...remark('detail', detail),
     ...remark('detail', what.is === 'violation' && describeViolation(what, result.context).rest),
-    ...remark('detail', delayed && !isAnyway && !ending && describeLaterMessages(delayed, since, context)),
+    ...remark('detail', delayed && !occursWithoutAction && !ending && describeLaterMessages(delayed, since, context)),
     ...remark('detail', hasClockChangedWork(result, context) && CLOCK_SETS_SPEED, 'Clock stands for speed'),
     ...remark('detail', isUnreadOffset(result, context) && OFFSET_IS_HARMLESS),
     ...(kind === 'recovered' ? describeAftermath(result, context) : []),
     ...describeGuarantee(result),
     ...asides.flatMap((aside) => describeAside(aside, result, context)),
-    ...remark('contrast', ending && !isAnyway && describeEnding(ending, plan).contrast),
-    ...remark('contrast', isAnyway && describeAnyway(kind, context), 'Happens anyway'),
+    ...remark('contrast', ending && !occursWithoutAction && describeEnding(ending, plan).contrast),
+    ...remark('contrast', occursWithoutAction && describeAnyway(kind, context), 'Happens anyway'),
     ...remark('rule-off', mayBreakRule(result) && describeRulesOff(context)),
   ]
 }
@@ -43,9 +43,9 @@ export function listRemarks(result: Candidate, detail: string | undefined, conte
 const OFFSET_IS_HARMLESS = 'no node reads the time of day, and an offset does not change how long a timer runs'
 
 /** Excludes programs and changed code, which may read the time of day without declaring it. */
-function isUnreadOffset({ kind }: Candidate, { action, isRepair, isOtherEdit, plan, rules }: Context): boolean {
+function isUnreadOffset({ kind }: Candidate, { action, actionIsRepair, isOtherEdit, plan, rules }: Context): boolean {
   const isHarmlessOffset =
-    (kind === 'tolerated' || kind === 'unchanged') && action.do === 'skew' && !isRepair && !isOtherEdit
+    (kind === 'tolerated' || kind === 'unchanged') && action.do === 'skew' && !actionIsRepair && !isOtherEdit
   return isHarmlessOffset && (rules !== undefined || plan.scenario.module !== undefined) && !usesWallClock(plan)
 }
 
@@ -134,13 +134,13 @@ const LASTING_STATES: Partial<Record<ResultKind, string>> = {
   diverged: 'diverged',
 }
 
-const toLastingTag = ({ kind, isUsual }: Candidate): string =>
-  isUsual ? `Also: ${resultLabels[kind].toLowerCase()}` : `Still ${LASTING_STATES[kind]}`
+const toLastingTag = ({ kind, occursInBaseline }: Candidate): string =>
+  occursInBaseline ? `Also: ${resultLabels[kind].toLowerCase()}` : `Still ${LASTING_STATES[kind]}`
 
 /** Describes the harm of another fault, which may be a later one of the scenario. The action may change its reason. */
 function describeLasting(harm: Candidate, context: Context): string {
   const { text } = describeCandidate(harm)
-  if (!harm.isUsual) return `still ${LASTING_STATES[harm.kind]}: ${text}`
+  if (!harm.occursInBaseline) return `still ${LASTING_STATES[harm.kind]}: ${text}`
   return `${resultLabels[harm.kind]} without ${nameAction(context)} too. In this run: ${text}`
 }
 

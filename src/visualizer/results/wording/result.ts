@@ -11,7 +11,7 @@ import { listRemarks } from './remarks.ts'
 
 /** Puts a chosen result into words. `context` is that of the user's action. */
 export function toResult(result: Candidate, context: Context): Result {
-  const { kind, shownAt, since, subject, nodes, request, check, faults, isAnyway = false, ending } = result
+  const { kind, shownAt, since, subject, nodes, request, check, faults, occursWithoutAction = false, ending } = result
   const format = (clause: string) => humanizeTimes(toSentence(clause), context.plan)
   const { text, remark, ...illustration } = describeCandidate(result)
 
@@ -25,7 +25,7 @@ export function toResult(result: Candidate, context: Context): Result {
     marks: getResultMarks(result, illustration),
     check,
     faults,
-    isAnyway,
+    occursWithoutAction,
     isEnding: ending !== undefined,
     sentence: format(text),
     text: format(kind === 'pending' ? text : `${resultLabels[kind]}: ${text}`),

@@ -1,4 +1,4 @@
-import type { Finding, Revision, Statement, Wording } from '#engine/simulator/protocol/results.ts'
+import type { Finding, Review, Statement, Wording } from '#engine/simulator/protocol/results.ts'
 import { because } from '../causes.ts'
 import { isClockFault, type Context } from '../context.ts'
 import { explainDelay, findUsualRequest } from '../requests.ts'
@@ -11,14 +11,11 @@ import { explainRepeatedTakeovers, explainStepDown, explainTakeover } from './ta
 
 /** The `review` and `explain` that protocols with a leader share. */
 
-export function reviewWithLeader<S>(
-  finding: Finding,
-  context: Context<S>,
-  algorithm: LeaderAlgorithm<S>,
-): Revision | null | undefined {
+export function reviewWithLeader<S>(finding: Finding, context: Context<S>, algorithm: LeaderAlgorithm<S>): Review {
   const { kind, what, at } = finding
-  if (what.is === 'takeover') return isOutdated(finding, context, algorithm) ? null : undefined
-  if (what.is === 'noDifference' && !context.isRepair && !isClockFault(context)) return reviewReach(context, algorithm)
+  if (what.is === 'takeover') return isOutdated(finding, context, algorithm) ? 'dismiss' : undefined
+  if (what.is === 'noDifference' && !context.actionIsRepair && !isClockFault(context))
+    return reviewReach(context, algorithm)
   if (kind !== 'blocked') return undefined
 
   // A result waits until the run has shown its reason.

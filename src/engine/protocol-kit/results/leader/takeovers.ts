@@ -93,9 +93,9 @@ function wasCutOff({ leader, timeout }: Deposal, context: Context): boolean {
 
 /** Credits a repair without which the candidate gets too few replies, and no new leader is elected. */
 function describeRestoredQuorum<S>(timeout: Note, context: Context<S>, algorithm: LeaderAlgorithm<S>) {
-  const { isRepair, from, previous } = context
+  const { actionIsRepair, from, previous } = context
   const candidate = getServer(timeout.node, from, context)
-  if (!isRepair || !candidate) return undefined
+  if (!actionIsRepair || !candidate) return undefined
 
   const unrepaired = { ...context, run: previous, history: previous }
   const quorum = withRejections(algorithm.getElectionQuorum(candidate), unrepaired)

@@ -62,7 +62,7 @@ export const results: ResultRules<unknown, Config, NoteName> = {
   find: (context) => [findOffline(context), findUnderMinimum(context), findDeclaredDead(context)],
 
   review(finding, context) {
-    if (isOldRole(finding, 'brokerLeads', context)) return null
+    if (isOldRole(finding, 'brokerLeads', context)) return 'dismiss'
     if (isReinstated(finding, context)) return { kind: 'recovered' }
     return finding.kind === 'rejected' ? reviewEarlyRequest(finding, context) : undefined
   },
@@ -201,12 +201,14 @@ function isFalseExpiry({ at, values }: Note, context: Context): boolean {
 }
 
 function findDeclaredDead(context: Context): OwnFinding | undefined {
-  const { run, baseline, isRepair, second, names } = context
+  const { run, baseline, actionIsRepair, second, names } = context
   const isUsual = ({ at, values }: Note) =>
     baseline
       .notes('brokerFenced')
       .some((usual) => usual.values['broker'] === values['broker'] && usual.at <= at + second)
-  const expiry = run.notes('brokerFenced').find((note) => !isRepair && !isUsual(note) && isFalseExpiry(note, context))
+  const expiry = run
+    .notes('brokerFenced')
+    .find((note) => !actionIsRepair && !isUsual(note) && isFalseExpiry(note, context))
   if (!expiry) return undefined
 
   const { id, node, at, values } = expiry
@@ -297,11 +299,11 @@ const findRejection = (finding: Finding, context: Context) =>
 
 /** Reports a recovery if a request after a repair was rejected only because the ISR had not grown yet. */
 function reviewEarlyRequest(finding: Finding, context: Context): Revision | undefined {
-  const { run, isRepair, names, formatRequest } = context
+  const { run, actionIsRepair, names, formatRequest } = context
   const { request, at } = finding
   const [primary] = getPrimaryBrokers(run.to, context)
   const change = run.notes('isrChanged').at(-1)
-  if (!isRepair || !request || !primary || !change || isUnderMinimum(primary, context)) return undefined
+  if (!actionIsRepair || !request || !primary || !change || isUnderMinimum(primary, context)) return undefined
   if (findRejection(finding, context)?.note !== 'isrTooSmall') return undefined
 
   const describe = () => ({

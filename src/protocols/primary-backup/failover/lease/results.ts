@@ -49,7 +49,7 @@ export const results: ResultRules<unknown, Config, NoteName> = {
   find: (context) => [findOutage(context) ?? findFailsafe(context) ?? findWithdrawal(context)],
 
   review(finding, context) {
-    if (isOldRole(finding, 'leaseAcquired', context) || isPartOfOutage(finding, context)) return null
+    if (isOldRole(finding, 'leaseAcquired', context) || isPartOfOutage(finding, context)) return 'dismiss'
     return isReinstated(finding, context) ? { kind: 'recovered' } : undefined
   },
 

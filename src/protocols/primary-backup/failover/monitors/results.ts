@@ -40,7 +40,7 @@ export const results: ResultRules<unknown, Config, NoteName> = {
 
   find: (context) => [...findSplitBrainAfterHeal(context), findLoneSuspicion(context)],
 
-  review: (finding, context) => (isOldRole(finding, 'monitorPromoted', context) ? null : undefined),
+  review: (finding, context) => (isOldRole(finding, 'monitorPromoted', context) ? 'dismiss' : undefined),
 
   explain(statement, context) {
     switch (statement.kind) {

@@ -91,7 +91,7 @@ function findOwnResult(limit: Limit, { events, lastNote }: TaskCompletion, run: 
     marks,
     check: undefined,
     faults: [],
-    isAnyway: false,
+    occursWithoutAction: false,
     isEnding: false,
     sentence,
     text: sentence,

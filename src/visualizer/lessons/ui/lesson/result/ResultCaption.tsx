@@ -52,7 +52,7 @@ export function ResultCaption({ state, afterResult }: { readonly state: ResultSt
 
   const isMain = result?.line === 'text'
   const editIcon = isMain && tone === 'plain' ? getEditIcon(getQueriedEdit(state.query)) : undefined
-  const wasBroken = headline?.result.isAnyway
+  const wasBroken = headline?.result.occursWithoutAction
   const nextStep = tone === 'plain' && !hasGoal && isSafe(result?.kind) && !wasBroken && afterResult
 
   const feedback = [usePredictionFeedback(), useOpenRun('sideFeedback')]
