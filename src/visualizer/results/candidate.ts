@@ -16,7 +16,7 @@ export interface Candidate extends Finding {
   readonly asides: readonly Aside[]
   /** The faults and repairs that cause it, once it has been blamed. */
   readonly faults: readonly Intervention[]
-  /** True if it is due to the user's faults as a whole, and not found by the comparison for the newest one. */
+  /** True if the comparison with a run without any of the user's faults has found it, and not that for the newest one. */
   readonly isOfCombinedFaults?: boolean
   /** True if the run without only the action has it too, once it has been blamed. */
   readonly occursWithoutAction?: boolean

@@ -1,5 +1,5 @@
 import { isFault, type Intervention } from '#engine/simulator/faults/interventions.ts'
-import { msToMicros } from '#engine/simulator/protocol.ts'
+import { msToMicros, type Micros } from '#engine/simulator/protocol.ts'
 import { ignoreScenarioError } from '#engine/simulator/scenario/errors.ts'
 import type { Run } from '#engine/run/run.ts'
 import { findBlame, isBlamable } from '../blame.ts'
@@ -18,39 +18,62 @@ import { findUnrepaired } from './repair.ts'
 export function withBlame(chosen: readonly Candidate[], context: Context): readonly Candidate[] {
   const lastAt = chosen.at(-1)?.since
   return chosen.map((candidate) => {
-    const result = withAnyway(candidate, context)
-    const isOutage = result.since === lastAt && (isLasting(result) || result.isOfCombinedFaults)
-    const blamed = isOutage || UNSAFE_KINDS.has(result.kind) ? blameHarm(result, context) : undefined
-    return blamed ?? blameLateness(blameAction(result, context), context)
+    const result = compareWithoutAction(candidate, context)
+    if (isSeriousHarm(result, lastAt) && hasOtherSuspects(result, context)) return blameHarm(result, context)
+
+    return blameLateness(blameAction(result, context), context)
   })
 }
 
-/** A baseline may lack more than the action, or violate the same check at other servers. So it does not decide this. */
-function withAnyway(result: Candidate, context: Context): Candidate {
-  const { occursInBaseline = false, isOfCombinedFaults = false } = result
-  const isConfirmed = occursInBaseline && !isCheckedFailure(result) && result.context.baseline === context.previous
-  const occursWithoutAction =
-    isConfirmed || ((occursInBaseline || isOfCombinedFaults) && occursIn(context.previous.source, result))
+/** Settles whether the action is needed for a result, and for the lasting harm beside it. */
+function compareWithoutAction(result: Candidate, context: Context): Candidate {
+  const occursWithoutAction = isInPreviousRun(result, context)
+  const occursInBaseline = result.occursInBaseline === true && occursWithoutAction
 
   // If the harm needs this fault after all, the fault is not harmless.
-  const needsFault = isOfCombinedFaults && !occursWithoutAction && !context.actionIsRepair
+  const needsFault = result.isOfCombinedFaults && !occursWithoutAction && !context.actionIsRepair
   const asides = result.asides
     .filter(({ is }) => is !== 'hidden' || !needsFault)
-    .map((aside) => (aside.is === 'lasting' ? { ...aside, other: withAnyway(aside.other, context) } : aside))
-  return { ...result, occursWithoutAction, occursInBaseline: occursInBaseline && occursWithoutAction, asides }
+    .map((aside) => (aside.is === 'lasting' ? { ...aside, other: compareWithoutAction(aside.other, context) } : aside))
+  return { ...result, occursWithoutAction, occursInBaseline, asides }
 }
 
-/** Harm that happens without a fault too is blamed on the others. An outage that the fault adds to others needs it. */
+function isInPreviousRun(result: Candidate, { previous }: Context): boolean {
+  const wasFoundForAction = !result.occursInBaseline && !result.isOfCombinedFaults
+  if (wasFoundForAction) return false
+
+  // A baseline may lack more than the action, or violate the same check at other servers.
+  const baselineDecides = result.context.baseline === previous && !isCheckedFailure(result)
+  if (result.occursInBaseline && baselineDecides) return true
+
+  return occursIn(previous.source, result)
+}
+
+/** Returns true for a failure of safety, or for an outage that is the last result. */
+function isSeriousHarm(result: Candidate, lastAt: Micros | undefined): boolean {
+  const isOutage = isLasting(result) || result.isOfCombinedFaults === true
+  return UNSAFE_KINDS.has(result.kind) || (isOutage && result.since === lastAt)
+}
+
+const hasOtherSuspects = (result: Candidate, context: Context): boolean =>
+  result.occursWithoutAction || context.plan.script.some((entry) => isOtherFault(entry, result, context))
+
+/** Harm that happens without a fault too is blamed on the others. */
 function findFaults(harm: Candidate, context: Context) {
-  const { kind, occursWithoutAction, isOfCombinedFaults } = harm
-  const { repaired, simultaneous, previous, actionIsRepair } = context
-  const suspected = occursWithoutAction && !actionIsRepair ? { ...harm.context, run: previous } : harm.context
-  if (UNSAFE_KINDS.has(kind)) return findBlame(harm, suspected, (other) => occursIn(other, harm))
+  const clearsAction = harm.occursWithoutAction && !context.actionIsRepair
+  const suspected = clearsAction ? { ...harm.context, run: context.previous } : harm.context
+  if (UNSAFE_KINDS.has(harm.kind)) return findBlame(harm, suspected, (other) => occursIn(other, harm))
+
+  const hasSameOutage = (other: Run) => mayExplainOutage(other, harm, context) && occursIn(other, harm)
+  return findBlame(harm, suspected, hasSameOutage, listObstacles(harm))
+}
+
+/** An outage that the action adds to others needs the action, or the fault that it repairs. */
+function mayExplainOutage({ plan }: Run, harm: Candidate, { repaired, simultaneous }: Context): boolean {
+  if (harm.occursWithoutAction || harm.isOfCombinedFaults) return true
 
   const ofAction = repaired.length > 0 ? repaired : simultaneous
-  const mayExplain = ({ plan }: Run) =>
-    occursWithoutAction || isOfCombinedFaults || ofAction.some((entry) => plan.script.includes(entry))
-  return findBlame(harm, suspected, (other) => mayExplain(other) && occursIn(other, harm), listObstacles(harm))
+  return ofAction.some((entry) => plan.script.includes(entry))
 }
 
 /** Returns the faults that stop the messages of a result's sentence. */
@@ -65,20 +88,18 @@ function listObstacles(harm: Candidate): readonly Intervention[] {
 const isOtherFault = (entry: Intervention, { since }: Candidate, { action }: Context): boolean =>
   isFault(entry) && entry.atMs !== action.atMs && msToMicros(entry.atMs) <= since
 
-/** Searches for the faults of a failure of safety or of a lasting outage, unless the action is the only suspect. */
-function blameHarm(result: Candidate, context: Context): Candidate | undefined {
-  const { plan, action } = context
-  const isOther = (entry: Intervention) => isOtherFault(entry, result, context)
-  if (!result.occursWithoutAction && !plan.script.some(isOther)) return undefined
-
+function blameHarm(result: Candidate, context: Context): Candidate {
   const faults = findFaults(result, context)
-  const isOfAction = faults?.length === 1 && faults[0] === action
+  const remarks: readonly Aside[] = faults && isObviousBlame(faults, result, context) ? [] : [{ is: 'blame', faults }]
+  return { ...result, faults: faults ?? [], asides: [...remarks, ...result.asides] }
+}
+
+function isObviousBlame(faults: readonly Intervention[], result: Candidate, context: Context): boolean {
+  const isOnlyAction = faults.length === 1 && faults[0] === context.action
   // An outage's sentence names its obstacle. Requests that were made for the faults may also fail without any.
-  const isObvious = UNSAFE_KINDS.has(result.kind)
-    ? isOfAction && !getOwnedActions(plan).some(isOther)
-    : isOfAction || faults?.length === 0
-  const asides: readonly Aside[] = isObvious ? result.asides : [{ is: 'blame', faults }, ...result.asides]
-  return { ...result, faults: faults ?? [], asides }
+  if (!UNSAFE_KINDS.has(result.kind)) return isOnlyAction || faults.length === 0
+
+  return isOnlyAction && !getOwnedActions(context.plan).some((entry) => isOtherFault(entry, result, context))
 }
 
 /** Adds the earlier faults without which a failover takes less than half as long. */

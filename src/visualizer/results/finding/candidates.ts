@@ -1,6 +1,6 @@
 import { offers } from '#engine/simulator/capabilities.ts'
 import { isFault } from '#engine/simulator/faults/interventions.ts'
-import type { Finding } from '#engine/simulator/protocol/results.ts'
+import type { Finding, Revision } from '#engine/simulator/protocol/results.ts'
 import { isLasting, isSameFinding, toCandidate, type Candidate } from '../candidate.ts'
 import type { Context } from '../context.ts'
 import { outranks } from '../ranking.ts'
@@ -82,25 +82,28 @@ function isForProtocol({ kind, request, at }: Finding, { delayed, isOtherEdit }:
   return !isOtherEdit || UNSAFE_KINDS.has(kind)
 }
 
-/** Returns `undefined` if the protocol says that the finding is no result. */
+/** Returns `undefined` if the protocol dismisses the finding. */
 function review(finding: Finding, context: Context): Candidate | undefined {
   if (!isForProtocol(finding, context)) return toGeneral(finding, context)
 
-  const revision = context.rules?.review?.(finding, context)
-  if (revision === null) return undefined
+  const revision = context.rules?.review?.(finding, context) ?? {}
+  if (revision === 'dismiss') return undefined
 
-  // A result about other nodes, with another kind or subject, is no longer about the request.
-  const isRedirected = revision?.nodes !== undefined && (revision.kind ?? revision.subject) !== undefined
-  const candidate = toCandidate(
-    { ...finding, ...revision, request: isRedirected ? undefined : finding.request },
-    context,
-  )
-  if (!revision?.kind) return candidate
-
-  // A protocol that names the result also decides how severe it is, whatever the check guarantees.
-  const check = UNSAFE_KINDS.has(revision.kind) ? finding.check : undefined
-  return { ...candidate, check, isNamed: true }
+  const request = changesSubject(revision) ? undefined : finding.request
+  const candidate = toCandidate({ ...finding, ...revision, request }, context)
+  return revision.kind ? withProtocolSeverity(candidate) : candidate
 }
+
+/** A result about other nodes, with another kind or subject, is no longer about the request. */
+const changesSubject = ({ nodes, kind, subject }: Revision): boolean =>
+  nodes !== undefined && (kind !== undefined || subject !== undefined)
+
+/** A protocol that names the result also decides how severe it is, whatever the check guarantees. */
+const withProtocolSeverity = (candidate: Candidate): Candidate => ({
+  ...candidate,
+  check: UNSAFE_KINDS.has(candidate.kind) ? candidate.check : undefined,
+  isNamed: true,
+})
 
 function askProtocol(context: Context): readonly Finding[] {
   const found = context.isOtherEdit ? [] : (context.rules?.find?.(context) ?? [])

@@ -3,9 +3,8 @@ import { isSchedulerMove } from '#engine/simulator/network/scheduler-moves.ts'
 import type { NodeId } from '#engine/simulator/protocol.ts'
 import { hasTrait } from '#engine/simulator/protocol/note-traits.ts'
 import type { TraceEvent, TraceEventOf } from '#engine/simulator/trace.ts'
-import { isSameJsonValue } from '#engine/lib/json-equality.ts'
-import { isFaultActiveAtEvent, type FaultInterval } from '#visualizer/scene/fault-intervals.ts'
-import type { Mark } from '#visualizer/scene/highlight.ts'
+import type { FaultInterval } from '#visualizer/scene/fault-intervals.ts'
+import type { LossMark, Mark } from '#visualizer/scene/highlight.ts'
 import { UNSAFE_KINDS, type Result } from '../result.ts'
 import {
   findRequest,
@@ -20,18 +19,23 @@ import {
   isLost,
   type History,
   type LostMessage,
+  type Note,
 } from './history.ts'
 import { listTakeovers } from './leaders.ts'
 import { findFaultsOfStall } from './modules.ts'
+import {
+  blocks,
+  findObstacle,
+  getActiveFaults,
+  getStarts,
+  isOfLink,
+  isOfNode,
+  stopsNode,
+  type Link,
+} from './obstacles.ts'
 import { getPath } from './premises.ts'
 
-/** Finds the faults and repairs that the blame or the trace connects to a result. */
-
-interface Link {
-  readonly from: NodeId
-  readonly to: NodeId
-  readonly type?: string
-}
+/** Finds the faults that the blame or the trace connects to a result. */
 
 /** The blame for a failure of safety comes from runs without each fault, so the trace has little to add. */
 const hasExactBlame = ({ kind, faults }: Result): boolean => UNSAFE_KINDS.has(kind) && faults.length > 0
@@ -39,6 +43,9 @@ const hasExactBlame = ({ kind, faults }: Result): boolean => UNSAFE_KINDS.has(ki
 /** A result from a worker has copies of the script's entries. */
 const isBlamed = (action: TraceEvent, { faults }: Result, history: History): boolean =>
   faults.some((fault) => JSON.stringify(fault) === JSON.stringify(getEntry(action, history)))
+
+const isAction = (event: TraceEvent, history: History, ...kinds: InterventionKind[]): boolean =>
+  kinds.some((kind) => kind === getEntry(event, history)?.do)
 
 /** Returns the faults that a result is blamed on, and those that its marks point to. */
 export function findFaultsOfResult(result: Result, history: History): readonly TraceEvent[] {
@@ -74,15 +81,17 @@ function findFaultsOfMark(mark: Mark, history: History): readonly TraceEvent[] {
         getActiveFaults(now, history).filter((fault) => stopsNode(fault, mark.node)),
         history,
       )
-    case 'loss': {
-      // A wipe of the last copy loses a write only after those of the other copies.
-      const { response = Infinity, event = -1 } = mark
-      const wipes = history.actions.filter((action) => getEntry(action, history)?.do === 'wipe')
-      return wipes.some(({ id }) => id === event) ? wipes.filter(({ id }) => response < id && id <= event) : []
-    }
+    case 'loss':
+      return findWipes(mark, history)
     case 'conflict':
       return []
   }
+}
+
+/** A wipe of the last copy loses a write only after those of the other copies. */
+function findWipes({ response = Infinity, event = -1 }: LossMark, history: History): readonly TraceEvent[] {
+  const wipes = history.actions.filter((action) => isAction(action, history, 'wipe'))
+  return wipes.some(({ id }) => id === event) ? wipes.filter(({ id }) => response < id && id <= event) : []
 }
 
 /** Returns true for a message that was stopped by a fault that the result does not need, or that is over by then. */
@@ -98,92 +107,33 @@ export function isUnrelatedLoss(event: TraceEvent, result: Result, history: Hist
 /** Returns the faults that have acted on `event`. `others` are the events that are told with it. */
 export function findFaultsOfEvent(event: TraceEvent, others: readonly TraceEvent[], result: Result, history: History) {
   if (isLost(event)) return findCauseOfLoss(event, history)
-
-  const trigger = getTrigger(event, history)
-  const ofTakeover = findCauseOfTakeover(trigger, history)
-  const isOfNetwork = (fault: TraceEvent) => ['partition', 'cut'].includes(getEntry(fault, history)?.do ?? '')
-  // The blamed faults would be enough, but in this run another one may have cut off the former leader.
-  if (hasExactBlame(result)) return result.kind === 'split-brain' ? ofTakeover.filter(isOfNetwork) : []
+  if (hasExactBlame(result)) return findCauseOfSplit(event, result, history)
 
   const found = [
-    ...findCauseOfRestart(trigger, history),
+    ...findCauseOfRestart(event, history),
     ...findCauseOfTimeout(event, history),
-    ...ofTakeover,
-    ...getPath(event, history).flatMap((hop) => (hop.kind === 'deliver' ? findFaultsOfDelivery(hop, history) : [])),
+    ...findCauseOfTakeover(event, history),
+    ...findFaultsOnPath(event, history),
     ...(UNSAFE_KINDS.has(result.kind) ? findFaultsOfState(event, others, history) : []),
   ]
   return found.filter((fault) => !isSchedulerMove(history.plan, getEntry(fault, history)))
 }
 
-/** Adds the crash before each restart, and the repairs without which later events would contradict a fault. */
-export function withRepairs(events: readonly TraceEvent[], { kind }: Result, history: History): readonly TraceEvent[] {
-  const complete = new Set(events)
-  for (const fault of history.faults) {
-    const [start, end] = getEvents([fault.startedBy, getEnd(fault, history)], history)
-    const repair = end?.kind === 'start' ? getParent(end, history) : end
-    if (!start || !repair) continue
+/** The blamed faults would be enough, but in this run another one may have cut off the former leader. */
+function findCauseOfSplit(event: TraceEvent, { kind }: Result, history: History): readonly TraceEvent[] {
+  if (kind !== 'split-brain') return []
 
-    if (fault.kind === 'down' && complete.has(repair)) complete.add(start)
-    // A wait would seem to be due to a fault that is over.
-    const isNeeded = () => kind === 'blocked' || events.some((event) => contradicts(event, fault, history))
-    if (complete.has(start) && isNeeded()) complete.add(repair)
-  }
-  return [...complete]
+  return findCauseOfTakeover(event, history).filter((fault) => isAction(fault, history, 'partition', 'cut'))
 }
 
-/** A partition lasts through one with the same sides that replaces it. */
-function getEnd({ sides, endedBy }: FaultInterval, history: History): number {
-  const same = sides && history.faults.find((next) => next.startedBy === endedBy && isSameJsonValue(next.sides, sides))
-  return same ? getEnd(same, history) : endedBy
-}
-
-function contradicts(event: TraceEvent, fault: FaultInterval, history: History): boolean {
-  if (event.id < fault.endedBy || event.kind === 'script') return false
-  if (stopsNode(fault, event.node)) return true
-
-  return getPath(event, history).some((hop) => hop.kind === 'deliver' && obstructs(fault, hop.messageId))
-}
-
-const getActiveFaults = (id: number, { faults }: History) => faults.filter((fault) => isFaultActiveAtEvent(fault, id))
-
-const getStarts = (faults: readonly FaultInterval[], { trace }: History) =>
-  faults.flatMap(({ startedBy }) => trace[startedBy] ?? [])
-
-const isOfNode = ({ intervention, nodes }: FaultInterval, node: NodeId, ...kinds: InterventionKind[]): boolean =>
-  nodes[0] === node && kinds.some((kind) => kind === intervention?.do)
-
-const stopsNode = ({ kind, nodes }: FaultInterval, node: NodeId): boolean =>
-  (kind === 'down' || kind === 'paused') && nodes[0] === node
-
-function isOfLink({ intervention, nodes }: FaultInterval, link: Link, kind: 'cut' | 'lossy' | 'slowLink'): boolean {
-  if (intervention?.do !== kind) return false
-  if (intervention.type !== undefined && intervention.type !== link.type) return false
-
-  const [from, to] = nodes
-  return (from === link.from && to === link.to) || (!intervention.oneWay && from === link.to && to === link.from)
-}
-
-function blocks(fault: FaultInterval, link: Link): boolean {
-  if (fault.kind !== 'partition') return isOfLink(fault, link, 'cut')
-
-  const [from, to] = [link.from, link.to].map((id) => fault.sides?.find((side) => side.includes(id)))
-  return from !== undefined && to !== undefined && from !== to
-}
-
-const obstructs = (fault: FaultInterval, link: Link): boolean =>
-  blocks(fault, link) || stopsNode(fault, link.from) || stopsNode(fault, link.to)
-
-/** Returns the oldest fault that keeps messages from crossing a link at the event `id`. Later ones change nothing. */
-function findObstacle(link: Link, id: number, history: History): readonly TraceEvent[] {
-  const obstacles = getActiveFaults(id, history).filter((fault) => obstructs(fault, link))
-  return getStarts(obstacles.slice(0, 1), history)
-}
+const findFaultsOnPath = (event: TraceEvent, history: History): readonly TraceEvent[] =>
+  getPath(event, history).flatMap((hop) => (hop.kind === 'deliver' ? findFaultsOfDelivery(hop, history) : []))
 
 /** A dropped message is told as its own fault, unless its sender crashed while sending. */
 function findCauseOfLoss(lost: LostMessage, history: History): readonly TraceEvent[] {
   const { id, cause, messageId } = lost
   const why = getFate(lost)
-  if (why === 'dropped') return getEvents([cause], history).filter((event) => getEntry(event, history)?.do === 'crash')
+  if (why === 'dropped') return getEvents([cause], history).filter((event) => isAction(event, history, 'crash'))
 
   const explains = (fault: FaultInterval) => {
     if (why === 'refused') return fault.kind === 'down' && stopsNode(fault, messageId.to)
@@ -194,7 +144,8 @@ function findCauseOfLoss(lost: LostMessage, history: History): readonly TraceEve
   return getStarts(faults.slice(0, 1), history)
 }
 
-function findCauseOfRestart(trigger: TraceEvent, history: History): readonly TraceEvent[] {
+function findCauseOfRestart(event: TraceEvent, history: History): readonly TraceEvent[] {
+  const trigger = getTrigger(event, history)
   if (trigger.kind !== 'start' || !trigger.isRestart) return []
 
   const crashes = history.faults.filter(({ endedBy }) => endedBy === trigger.id)
@@ -222,19 +173,29 @@ function findCauseOfTimeout(event: TraceEvent, history: History): readonly Trace
   const timer = getTrigger(event, history)
   if (event.kind !== 'note' || timer.kind !== 'timer' || !hasTrait(event, 'silence', history.plan.protocol)) return []
 
-  // The node waits for the nodes that it names, or else for the one whose message last started the timer.
-  const start = getParent(timer, history)
-  const named = history.plan.nodes.map(({ id }) => id).filter((id) => Object.values(event.values).includes(id))
-  const [peer] = named.length === 0 && start?.kind === 'deliver' ? [start.messageId.from] : named
+  const peer = findAwaitedPeer(event, timer, history)
   const obstacles = peer === undefined ? [] : findObstacle({ from: peer, to: timer.node }, timer.id, history)
-  if (obstacles.length > 0) return obstacles
+  return obstacles.length > 0 ? obstacles : findFaultsOfTimer(timer, history)
+}
 
+/** A node waits for the nodes that its note names, or else for the one whose message last started the timer. */
+function findAwaitedPeer({ values }: Note, timer: TraceEvent, history: History): NodeId | undefined {
+  const named = history.plan.nodes.find(({ id }) => Object.values(values).includes(id))
+  if (named) return named.id
+
+  const start = getParent(timer, history)
+  return start?.kind === 'deliver' ? start.messageId.from : undefined
+}
+
+/** Returns the pauses and drifts that have shifted a timer while it ran. */
+function findFaultsOfTimer({ id, cause, node }: TraceEventOf<'timer'>, history: History): readonly TraceEvent[] {
   const shiftsTimer = (fault: FaultInterval) =>
-    isOfNode(fault, timer.node, 'pause', 'drift') && fault.startedBy < timer.id && timer.cause < fault.endedBy
+    isOfNode(fault, node, 'pause', 'drift') && fault.startedBy < id && cause < fault.endedBy
   return getStarts(history.faults.filter(shiftsTimer), history)
 }
 
-function findCauseOfTakeover({ id }: TraceEvent, history: History): readonly TraceEvent[] {
+function findCauseOfTakeover(decision: TraceEvent, history: History): readonly TraceEvent[] {
+  const { id } = getTrigger(decision, history)
   const takeovers = listTakeovers(history)
   const next = takeovers.find(({ event }) => event === id)
   const former = takeovers.findLast(({ event, group }) => event < id && group === next?.group)
@@ -285,22 +246,24 @@ function findFaultsOfDelivery({ id, send, at, messageId }: TraceEventOf<'deliver
   return [...history.actions.filter(isAimedAtIt).slice(-1), ...getStarts(pauses, history)]
 }
 
-/** Returns the faults that have changed what a node knows: a wrong clock that it reads, and a loss of its memory. */
-function findFaultsOfState(event: TraceEvent, others: readonly TraceEvent[], history: History): readonly TraceEvent[] {
-  if (event.kind !== 'note') return []
+/** Returns the faults that have changed what a node knows. */
+const findFaultsOfState = (event: TraceEvent, others: readonly TraceEvent[], history: History): readonly TraceEvent[] =>
+  event.kind === 'note' ? [...findWrongClocks(event, history), ...findMemoryLosses(event, others, history)] : []
+
+function findWrongClocks(note: Note, history: History): readonly TraceEvent[] {
+  if (!hasTrait(note, 'clock', history.plan.protocol)) return []
 
   // A timestamp can also come from the clock of a client that has written the key.
-  const writers = history.requests.filter(({ op }) => op.value !== undefined && op.key === event.values['key'])
-  const owners = [...new Set([event.node, ...writers.map(({ client }) => client)])]
-  const readsClock = hasTrait(event, 'clock', history.plan.protocol)
+  const writers = history.requests.filter(({ op }) => op.value !== undefined && op.key === note.values['key'])
+  const owners = [note.node, ...writers.map(({ client }) => client)]
   const isWrongClock = (fault: FaultInterval) => owners.some((id) => isOfNode(fault, id, 'skew', 'drift'))
-  const clocks = readsClock ? getActiveFaults(event.id, history).filter(isWrongClock) : []
+  return getStarts(getActiveFaults(note.id, history).filter(isWrongClock), history)
+}
 
-  const own = [event, ...others].filter((other) => other.kind === 'note' && other.node === event.node)
-  const interruptions = history.actions
-    .filter(
-      (action) => action.nodes[0] === event.node && ['crash', 'wipe'].includes(getEntry(action, history)?.do ?? ''),
-    )
+/** Returns the crashes and wipes between two notes of one node that are both told. */
+function findMemoryLosses(note: Note, others: readonly TraceEvent[], history: History): readonly TraceEvent[] {
+  const own = [note, ...others].filter((other) => other.kind === 'note' && other.node === note.node)
+  return history.actions
+    .filter((action) => action.nodes[0] === note.node && isAction(action, history, 'crash', 'wipe'))
     .filter((action) => own.some(({ id }) => id < action.id) && own.some(({ id }) => id > action.id))
-  return [...getStarts(clocks, history), ...interruptions]
 }

@@ -28,6 +28,12 @@ interface Aftermath {
   readonly isUnusual: (event: TraceEvent) => boolean
 }
 
+/** A step of Why?. One that does not decide the result is only its background. */
+interface Cause {
+  readonly group: Group
+  readonly isDeciding: boolean
+}
+
 /**
  * Returns groups of events after the action, each for one step. The events that decide the results come first, then the
  * other unusual ones, and then the ordinary work that they are part of.
@@ -36,22 +42,28 @@ export function rankMechanism(results: readonly Result[], context: Context, hist
   const result = results.at(-1)
   if (!result || isOldFailure(result)) return []
 
-  const isAfterAction = createOrderTest(context)
-  const notes = history.notes.filter((note) => isAfterAction(note) && note.at < result.at && !isRetry(note, history))
-  const aftermath = { context, history, result, notes, isAfterAction, isUnusual: createUnusualTest(context) }
-
+  const aftermath = readAftermath(result, context, history)
   const [ofLast = [], ...ofEarlier] = results.toReversed().map((other) => listCauses(other, aftermath))
-  const causes = [...ofLast, ...ofEarlier.flat()]
-  const deciding = causes.filter(({ isDeciding }) => isDeciding).map(({ group }) => tellRepetition(group, aftermath))
+  const deciding = listDecidingSteps([...ofLast, ...ofEarlier.flat()], aftermath)
   const leading = findLeadingNotes([...getEvents(result.subject.events, history), ...deciding.flat()], aftermath)
 
-  const main = withFirstReaction(addNewKinds(deciding, leading.filter(aftermath.isUnusual)), aftermath)
-  const interruptions = listInterruptions(aftermath)
-  const unusual = addNewKinds([...main, ...interruptions], findSideNotes(main, aftermath), MAX_SIDE_STEPS)
-  const told = withoutRepetitions(unusual)
-  const groups = ofLast.map(({ group }) => group)
-  return withBackground(told, groups, leading, aftermath).slice(0, Math.max(told.length, FEW_STEPS))
+  const withLeadUp = addNewKinds(deciding, leading.filter(aftermath.isUnusual))
+  const main = withFirstReaction(withLeadUp, aftermath)
+  const unusual = withoutRepetitions(withSideSteps(main, aftermath))
+  return withBackground(unusual, ofLast, leading, aftermath).slice(0, Math.max(unusual.length, FEW_STEPS))
 }
+
+function readAftermath(result: Result, context: Context, history: History): Aftermath {
+  const isAfterAction = createOrderTest(context)
+  const notes = history.notes.filter((note) => isAfterAction(note) && note.at < result.at && !isRetry(note, history))
+  return { context, history, result, notes, isAfterAction, isUnusual: createUnusualTest(context) }
+}
+
+const listDecidingSteps = (causes: readonly Cause[], aftermath: Aftermath): readonly Group[] =>
+  causes.filter(({ isDeciding }) => isDeciding).map(({ group }) => tellRepetition(group, aftermath))
+
+const withSideSteps = (main: readonly Group[], aftermath: Aftermath): readonly Group[] =>
+  addNewKinds([...main, ...listInterruptions(aftermath)], findSideNotes(main, aftermath), MAX_SIDE_STEPS)
 
 /** The steps of an outage have played after the fault that has caused it. */
 const isOldFailure = ({ occursWithoutAction, kind }: Result): boolean => occursWithoutAction && !UNSAFE_KINDS.has(kind)
@@ -77,7 +89,7 @@ function createUnusualTest({ previous, baseline }: Context): Aftermath['isUnusua
 }
 
 /** Returns the steps of Why? that follow the action. In a failure of safety, even an ordinary event has its part. */
-function listCauses(result: Result, { context, isAfterAction, isUnusual }: Aftermath) {
+function listCauses(result: Result, { context, isAfterAction, isUnusual }: Aftermath): readonly Cause[] {
   const { run, rules } = context
   const verdict = findListedViolation(result, run.source)
   if (verdict) {
@@ -87,7 +99,7 @@ function listCauses(result: Result, { context, isAfterAction, isUnusual }: After
     return events
       .slice(-MAX_CAUSES)
       .toReversed()
-      .map((event) => ({ group: [event] as const, isDeciding: true }))
+      .map((event) => ({ group: [event], isDeciding: true }))
   }
 
   const history = readHistory(run.source, run.momentAt(result.since), rules?.premises)
@@ -175,15 +187,16 @@ function turnsClientAway(note: Note, { history, result }: Aftermath): boolean {
 /** Adds the message that is lost, the request, and the work that they belong to. A harmless result needs none of them. */
 function withBackground(
   told: readonly Group[],
-  causes: readonly Group[],
+  causes: readonly Cause[],
   leading: readonly Note[],
   aftermath: Aftermath,
 ): readonly Group[] {
   const { kind } = aftermath.result
   if (!hasCauses(kind)) return told
 
-  const holdUps = causes.filter(([first]) => isLost(first) || first.kind === 'deliver').slice(0, 1)
-  const calls = causes.filter(([first]) => first.kind === 'call').slice(0, 1)
+  const steps = causes.map(({ group }) => group)
+  const holdUps = steps.filter(([first]) => isLost(first) || first.kind === 'deliver').slice(0, 1)
+  const calls = steps.filter(([first]) => first.kind === 'call').slice(0, 1)
   const work = kind === 'delayed' ? [] : [...findLeadingNotes(holdUps.flat(), aftermath).slice(0, 1), ...leading]
   const groups = addNewKinds(withoutRepetitions([...told, ...holdUps, ...calls]), work)
   return groups.length < FEW_STEPS - 1

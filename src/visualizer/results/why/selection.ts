@@ -1,10 +1,11 @@
 import type { TraceEvent } from '#engine/simulator/trace.ts'
 import type { Result } from '../result.ts'
 import { findEvidence } from './evidence.ts'
-import { findFaultsOfEvent, findFaultsOfResult, findUnanswered, isUnrelatedLoss, withRepairs } from './faults.ts'
+import { findFaultsOfEvent, findFaultsOfResult, findUnanswered, isUnrelatedLoss } from './faults.ts'
 import { groupEvents, type Group } from './groups.ts'
 import { findRequest, getEffects, getLost, getTrigger, isLost, type History } from './history.ts'
 import { findPremises, findReason, getPath } from './premises.ts'
+import { withRepairs } from './repairs.ts'
 import { describeGroup } from './sentences.ts'
 
 /** The most steps in which a result's causes are told. */
