@@ -26,7 +26,9 @@ test('rows that are visible at a question stay visible after it is answered', ()
 
 test('a recent write appears immediately if it matches an existing group', async () => {
   const { player } = await openPresetScenario('E3')
-  player.seek(4_000_000)
+  // A write that is made before playback begins is not recent.
+  player.setNarration('none')
+  player.seek(3_999_000)
   player.play()
   advance(player, 600, () => {
     const { at } = player.getState()
