@@ -15,11 +15,9 @@ export interface Player extends PlayerView, Transport, Pacing, Editing, GoalRule
 
 export function createPlayer(options: PlayerOptions): Player {
   const core = createPlayerCore(createPlayerSession(options))
-  const traffic = new TrafficLog()
-  traffic.addOpened(core.view.getState().runs)
-
+  const { runs, at } = core.view.getState()
   return {
-    traffic,
+    traffic: new TrafficLog(runs, at),
     ...core.view,
     ...createTransport(core),
     ...createPacing(core),

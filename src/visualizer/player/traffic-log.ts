@@ -1,5 +1,6 @@
 import type { Intervention } from '#engine/simulator/faults/interventions.ts'
 import type { RunListEntry } from './run-list.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
 
 /** Where a script entry of a sandbox comes from, if the user did not put it there in this tab. */
 type Origin =
@@ -27,6 +28,13 @@ const listRequests = (script: readonly Intervention[]) => script.filter((entry) 
 export class TrafficLog {
   record: TrafficRecord = { origins: {} }
   dropPreparation: DropPreparation | undefined
+  /** The time of the playhead when the run was opened. */
+  readonly openedAt: Micros
+
+  constructor(runs: readonly RunListEntry[], openedAt: Micros) {
+    this.openedAt = openedAt
+    this.addOpened(runs)
+  }
 
   /** Records that the requests of these runs came with them. */
   addOpened(runs: readonly RunListEntry[]): void {

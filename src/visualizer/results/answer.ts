@@ -1,5 +1,5 @@
 import { offers } from '#engine/simulator/capabilities.ts'
-import { msToMicros, type Micros } from '#engine/simulator/protocol.ts'
+import { msToMicros } from '#engine/simulator/protocol.ts'
 import type { ResultRules } from '#engine/simulator/protocol/results.ts'
 import { isEndlessRun } from '#engine/simulator/run/extension.ts'
 import { ignoreScenarioError } from '#engine/simulator/scenario/errors.ts'
@@ -16,6 +16,7 @@ import type { FaultAnswer } from './result.ts'
 import { describeInterrupted } from './why/interrupted.ts'
 import { tellResults } from './why/playback.ts'
 import { toResult } from './wording/result.ts'
+import { findRequestResults, type Clicks } from './own-requests.ts'
 
 /**
  * Returns what an edit of the user causes, by comparing the run with the same run without that edit. Returns `undefined`
@@ -24,24 +25,26 @@ import { toResult } from './wording/result.ts'
 export const findAnswer = (run: Run, edit: ExplainedEdit, rules: ResultRules | undefined): FaultAnswer | undefined =>
   compare(run, edit, rules)?.answer
 
-/** Like `findAnswer`, with the steps that lead to the results. `requestTimes` are those of the user's own requests. */
+/** Like `findAnswer`, with the steps that lead to the results. It also has the results of the user's later requests. */
 export function findAnswerWithSteps(
   run: Run,
   edit: ExplainedEdit,
   rules: ResultRules | undefined,
-  requestTimes: readonly Micros[] = [],
+  clicks: Clicks = { requestTimes: [] },
 ): FaultAnswer | undefined {
   const compared = compare(run, edit, rules)
   if (!compared) return undefined
 
-  const { answer, context, nextActionAt } = compared
+  const { answer, found, context, nextActionAt } = compared
+  const { requestTimes } = clicks
   const { steps, sentences } = tellResults(answer.results, context, { requestTimes, nextActionAt })
   const results = answer.results.map((result) => {
     const earlier = sentences.filter(({ at }) => at < result.at)
     const told = earlier.map(({ events, text }) => ({ events: events.map(({ id }) => id), text }))
     return { ...result, told, remarks: [...result.remarks, ...describeInterrupted(result, context)] }
   })
-  return { ...answer, results, steps }
+  const requestResults = isEndlessRun(run.plan) ? findRequestResults(clicks, found, context) : []
+  return { ...answer, results, steps, requestResults }
 }
 
 function compare(run: Run, { index, lastIndex }: ExplainedEdit, rules: ResultRules | undefined) {
@@ -68,6 +71,6 @@ function compare(run: Run, { index, lastIndex }: ExplainedEdit, rules: ResultRul
 
     const results = shown.map((candidate) => toResult(candidate, context))
     const nextActionAt = msToMicros(findNextAction(endless.plan, lastMs)?.atMs ?? Infinity)
-    return { answer: { results, until: context.run.to, isCutShort }, context, nextActionAt }
+    return { answer: { results, until: context.run.to, isCutShort }, found, context, nextActionAt }
   })
 }

@@ -6,12 +6,15 @@ import { getPlacedFault, isPlayheadAtEnd } from '../player/session.ts'
 import type { PlaybackStep } from '../player/steps.ts'
 import { getCaptionStep, getPlayerCaption, isSteppedTo } from '../captions/playback-caption.ts'
 import { isEndlessRun } from '#engine/simulator/run/extension.ts'
-import type { FaultAnswer, Result } from './result.ts'
+import { type FaultAnswer, type Result, UNSAFE_KINDS, type RequestResult } from './result.ts'
 
 /** Returns the edit's result for the figures, `null` if it has none yet, or `undefined` if the caption names a violation instead. */
 export function findDrawnResult(player: Player, answer: FaultAnswer | undefined): Result | null | undefined {
   const result = findLatestResult(player, answer)
   if (findStepToResult(player)) return result ?? null
+
+  const ofRequest = findRequestResult(player, answer)
+  if (ofRequest) return ofRequest
 
   const isNarrated = !result || hasMovedOn(player, result, answer)
   return isNarrated && getPlayerCaption(player).check ? undefined : (result ?? null)
@@ -19,6 +22,22 @@ export function findDrawnResult(player: Player, answer: FaultAnswer | undefined)
 
 export const findLatestResult = (player: Player, answer: FaultAnswer | undefined): Result | undefined =>
   answer?.results.findLast(({ at }) => at <= player.getState().at)
+
+/** Returns the outcome of the user's latest request. It stays until the next action, or until a new failure of safety. */
+export function findRequestResult(player: Player, answer: FaultAnswer | undefined): RequestResult | undefined {
+  const result = answer?.requestResults?.findLast(({ at }) => at <= player.getState().at)
+  if (!result || isSteppedTo(player, result.at)) return undefined
+  if (hasActedSince(player, result.requestedAt, result.subject.request)) return undefined
+
+  const ofEdit = findLatestResult(player, answer)
+  return ofEdit && takesPrecedence(ofEdit, result, player) ? undefined : result
+}
+
+/** A later result of the edit also has the caption for as long as it takes to read. */
+function takesPrecedence({ kind, since }: Result, ofRequest: RequestResult, player: Player): boolean {
+  if (UNSAFE_KINDS.has(kind) && since >= ofRequest.requestedAt) return true
+  return since > ofRequest.since && player.currentStep()?.followsAction === true
+}
 
 /** Returns the step at the playhead, if it is on the way to a result. A placed fault shows its result at once. */
 export function findStepToResult(player: Player): PlaybackStep | undefined {

@@ -113,8 +113,18 @@ const isTakeover = ({ what }: Candidate): boolean => what.is === 'takeover' || w
 const outdates = (candidate: Candidate, shown: Candidate | undefined): boolean =>
   shown?.kind === 'failover' && isTakeover(shown) && isTakeover(candidate)
 
+const HARMED_RANKS: readonly RankName[] = ['blocked', 'rejected', 'outcome-unknown']
+
+/** A request that was under way and is harmed says more than a takeover, unless the protocol has its own account of that. */
+const displacesTakeover = (candidate: Candidate, other: Candidate): boolean =>
+  other.kind === 'failover' &&
+  other.what.is === 'takeover' &&
+  isUnderWay(candidate) &&
+  HARMED_RANKS.includes(getRankName(candidate))
+
 function replaces(candidate: Candidate, shown: Candidate): boolean {
-  if (outdates(candidate, shown)) return true
+  if (outdates(candidate, shown) || displacesTakeover(candidate, shown)) return true
+  if (displacesTakeover(shown, candidate)) return false
   if (getRank(candidate) !== getRank(shown)) return getRank(candidate) < getRank(shown)
 
   // A protocol's own account of a failover stays.
@@ -155,7 +165,8 @@ function mayBeOver(wait: Candidate, shown: Candidate, found: readonly Candidate[
 function withCompanion(selected: readonly Candidate[], found: readonly Candidate[]): readonly Candidate[] {
   const last = selected.at(-1)
   const ranks = last && COMPANIONS[getRankName(last)]
-  const other = ranks && found.find((candidate) => ranks.includes(getRankName(candidate)))
+  const takeover = last && found.find((candidate) => displacesTakeover(last, candidate))
+  const other = takeover ?? (ranks && found.find((candidate) => ranks.includes(getRankName(candidate))))
   if (!last || !other) return selected
 
   // The state in which a node does the work is no news.

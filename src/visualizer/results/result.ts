@@ -117,6 +117,11 @@ interface ToldEvents {
   readonly text: string
 }
 
+/** The outcome of a request that the user has made at `requestedAt`, after the edit. */
+export interface RequestResult extends Result {
+  readonly requestedAt: Micros
+}
+
 export interface FaultAnswer {
   /** The results in the order in which they show. Each replaces the previous one. */
   readonly results: readonly Result[]
@@ -126,4 +131,6 @@ export interface FaultAnswer {
   readonly isCutShort: boolean
   /** The steps of playback from the end of the action's own step to the last result, if they were asked for. */
   readonly steps?: readonly PlaybackStep[]
+  /** In a sandbox, the results of the user's later requests. They come with the steps. */
+  readonly requestResults?: readonly RequestResult[]
 }

@@ -1,4 +1,3 @@
-import { microsToMs, msToMicros, type Op, type Protocol } from '../protocol.ts'
 import {
   NO_CAUSE,
   ScheduledEvent,
@@ -13,6 +12,7 @@ import { MAX_NODES_PER_RUN } from '../plan.ts'
 import { randomFromKey, sampleExponential, hashId, randomStreamIds } from '../primitives/random.ts'
 import type { WorkloadOpSpec } from '../scenario/schema.ts'
 import { isCancelled, isRepeated } from '../scenario/workload.ts'
+import { microsToMs, msToMicros, type Op, type Protocol, type NodeId, type Micros } from '../protocol.ts'
 
 /** Client requests and operator commands. A client runs one operation at a time and queues the others. */
 
@@ -32,7 +32,11 @@ export function withOpDefaults<T extends Pick<WorkloadOpSpec, 'op' | 'key' | 'va
   return isUnchanged ? request : { ...request, key, value }
 }
 
-/** Creates an operation with a unique id. For example, `c1@1000` is client c1's operation at 1,000 ms. */
+/** For example, `c1@1000` is client c1's operation at 1,000 ms, and `c1@1000.1` is its next one at that instant. */
+export const toRequestId = (node: NodeId, at: Micros, earlierInInstant = 0): string =>
+  `${node}@${microsToMs(at)}${earlierInInstant > 0 ? `.${earlierInInstant}` : ''}`
+
+/** Creates an operation with a unique id. */
 export function createOpWithUniqueId(
   sim: SimulationState,
   node: NodeRuntime,
@@ -43,11 +47,10 @@ export function createOpWithUniqueId(
     node.requestSeq = 0
   }
   const earlierInInstant = node.requestSeq++
-  const suffix = earlierInInstant > 0 ? `.${earlierInInstant}` : ''
 
   const { op, key, value, to, txn } = withOpDefaults(spec, sim.plan.protocol)
   return {
-    id: `${node.planned.id}@${microsToMs(sim.at)}${suffix}`,
+    id: toRequestId(node.planned.id, sim.at, earlierInInstant),
     op,
     ...(key !== undefined && { key }),
     ...(key !== spec.key && { hasDefaultKey: true }),

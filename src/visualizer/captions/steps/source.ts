@@ -59,9 +59,18 @@ function listUserRequests(plan: RunPlan, player: Player): readonly Intervention[
   })
 }
 
-export const listRequestTimes = (player: Player): readonly Micros[] => [
-  ...new Set(listUserRequests(player.run().plan, player).map(({ atMs }) => msToMicros(atMs))),
-]
+/** Returns the times of the user's requests, and that of the last request with which a link has opened. */
+export function getClicks(player: Player): { requestTimes: readonly Micros[]; linkedRequestAt: Micros | undefined } {
+  const { plan } = player.run()
+  const toTime = ({ atMs }: Intervention) => msToMicros(atMs)
+  const linked = getAddedInterventions(plan).findLast(
+    (entry) => player.traffic.getOrigin(entry) === 'opened' && toTime(entry) <= player.traffic.openedAt,
+  )
+  return {
+    requestTimes: [...new Set(listUserRequests(plan, player).map(toTime))],
+    linkedRequestAt: linked && toTime(linked),
+  }
+}
 
 function tellEntry(entry: Intervention, run: Run, player: Player): readonly PlaybackStep[] {
   const { plan, timeline } = run

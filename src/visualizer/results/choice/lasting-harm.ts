@@ -29,8 +29,14 @@ export function withLastingHarm(own: readonly Candidate[], found: readonly Candi
 /** The harm of the user's faults as a whole. That of a scenario's own faults is marked as usual. */
 function listLastingHarm(found: readonly Candidate[], context: Context): readonly Candidate[] {
   const withoutFaults = compareWithoutFaults(context)
-  const candidates = withoutFaults ? findCandidates(createContext(withoutFaults)) : found
+  return selectLasting(withoutFaults ? findCandidates(createContext(withoutFaults)) : found)
+}
 
+/** Returns the most severe harm that does not end. */
+export const findLastingHarm = (found: readonly Candidate[]): Candidate | undefined =>
+  selectResults(selectLasting(found)).at(-1)
+
+function selectLasting(candidates: readonly Candidate[]): readonly Candidate[] {
   const hasEnded = ({ kind }: Candidate) =>
     candidates.some((other) => other.kind === kind && other.duration !== undefined)
   return candidates.filter((harm) => (isLasting(harm) || isFailure(harm)) && !hasEnded(harm) && !isOvertaken(harm))

@@ -58,10 +58,13 @@ export function toStaleReadVerdict(staleRead: StaleRead, first: Verdict, plan: R
   return { ...first, at, evidence, why: finding, whyParts: { ...(hasSameSettings && first.whyParts), finding } }
 }
 
-function describeStaleRead({ read, missed }: StaleRead, plan: RunPlan): string {
-  const request = describeClientRequest(read.client, read.op, plan)
-  const newer = isReadOnlyOp(missed.op, plan.protocol)
+function describeStaleRead(staleRead: StaleRead, plan: RunPlan): string {
+  const { client, op, value } = staleRead.read
+  const request = describeClientRequest(client, op, plan)
+  return `${request} is a stale read: it returns ${formatOpValue(value)}, although ${describeMissedRequest(staleRead, plan)}.`
+}
+
+export const describeMissedRequest = ({ missed }: StaleRead, plan: RunPlan): string =>
+  isReadOnlyOp(missed.op, plan.protocol)
     ? `${missed.client} had already read ${formatOpValue(missed.value)}`
     : `${describeClientWrite(missed, plan)} had already been acknowledged`
-  return `${request} is a stale read: it returns ${formatOpValue(read.value)}, although ${newer}.`
-}

@@ -15,11 +15,11 @@ import { getPlacedFault } from '#visualizer/player/session.ts'
 import { Run } from '#engine/run/run.ts'
 import { followAction, prepareDrop } from '#visualizer/sandbox/traffic/follow.ts'
 import type { TrafficSource } from '#visualizer/sandbox/traffic/requests.ts'
-import { listRequestTimes } from '#visualizer/captions/steps/source.ts'
 import { describeIntervention } from '#visualizer/scene/text/intervention-labels.ts'
 import { findExplainedEdit } from '#visualizer/results/explained-edit.ts'
 import { findAnswer, findAnswerWithSteps } from '../answer.ts'
 import { joinRemarks, type FaultAnswer, type RemarkKind, type Result } from '../result.ts'
+import { getClicks } from '#visualizer/captions/steps/source.ts'
 
 const NO_TRAFFIC: TrafficSource = { requests: [] }
 
@@ -158,7 +158,7 @@ export class SandboxUser {
   findAnswerWithSteps(at = Infinity): FaultAnswer | undefined {
     const run = this.player.run()
     const explained = findExplainedEdit(run, at)
-    return explained && findAnswerWithSteps(run, explained, this.rules, listRequestTimes(this.player))
+    return explained && findAnswerWithSteps(run, explained, this.rules, getClicks(this.player))
   }
 
   findAnswer(action: Intervention, lastEdit?: UserScriptEdit): FaultAnswer {

@@ -1,14 +1,12 @@
 /** The faults and the action that the steps of Why? leave out. They are listed as facts, and not as causes. */
 import type { InterventionKind } from '#engine/simulator/faults/interventions.ts'
 import type { RunPlan } from '#engine/simulator/plan.ts'
-import { msToMicros, type Micros } from '#engine/simulator/protocol.ts'
 import { getEditInterventions, getUserEditsUpTo, type UserScriptEdit } from '#engine/simulator/scenario/user-edits.ts'
 import type { TraceEvent } from '#engine/simulator/trace.ts'
 import { plural } from '#engine/lib/format-text.ts'
 import { groupBy, uniqueBy } from '#engine/lib/lists.ts'
 import { simulateToTime } from '#visualizer/player/session.ts'
 import type { Run } from '#engine/run/run.ts'
-import { formatNodeNames } from '#visualizer/captions/phrases.ts'
 import type { FaultInterval } from '#visualizer/scene/fault-intervals.ts'
 import type { Mark } from '#visualizer/scene/highlight.ts'
 import { formatList, formatTime } from '#visualizer/scene/text/format.ts'
@@ -17,6 +15,8 @@ import { findExplainedEdit, getExplainedPlan } from '../explained-edit.ts'
 import type { Result } from '../result.ts'
 import { getEntry, getEvents, readHistory, type History } from './history.ts'
 import type { Step } from './steps.ts'
+import { getName } from '../context.ts'
+import { msToMicros, type Micros, type NodeId } from '#engine/simulator/protocol.ts'
 
 type Fault = Pick<FaultInterval, 'intervention' | 'nodes' | 'sides' | 'startedBy'>
 
@@ -60,6 +60,12 @@ function pointsAt(mark: Mark, { id }: TraceEvent, { lost }: History): boolean {
   if (mark.is === 'label') return mark.event === id
 
   return mark.is === 'message' && lost.some(({ send, cause }) => send === mark.send && cause === id)
+}
+
+/** Returns a clause with the faults that have been in force from the time `at` to the end of a history, if there are any. */
+export function describeFaultsSince(at: Micros, history: History): string | undefined {
+  const faults = listFaultsInForce(history).filter(({ startedBy }) => (history.trace[startedBy]?.at ?? 0) <= at)
+  return faults.length > 0 ? describeFaults(faults, history.plan) : undefined
 }
 
 function listFaultsInForce(history: History): readonly Fault[] {
@@ -128,6 +134,8 @@ function describeFaults(faults: readonly Fault[], plan: RunPlan): string {
   return clauses.join('; ')
 }
 
+const nameNodes = (ids: readonly NodeId[], plan: RunPlan): string => formatList(ids.map((id) => getName(id, plan)))
+
 function nameTargets(faults: readonly Fault[], plan: RunPlan): string {
   const links = faults.flatMap(({ intervention, nodes: [from = '', to] }) =>
     to === undefined ? [] : formatLink({ ...intervention, from, to }, plan),
@@ -136,12 +144,12 @@ function nameTargets(faults: readonly Fault[], plan: RunPlan): string {
 
   const ids = plan.nodes.map(({ id }) => id)
   const nodes = faults.flatMap((fault) => fault.nodes).toSorted((a, b) => ids.indexOf(a) - ids.indexOf(b))
-  return formatNodeNames(nodes, plan)
+  return nameNodes(nodes, plan)
 }
 
 function describePartition([partition]: readonly Fault[], plan: RunPlan): string {
   const sides = partition?.sides?.filter((side) => side.length > 0) ?? []
   if (sides.length > 2) return `a partition splits the network into ${sides.length} groups`
 
-  return `a partition separates ${sides.map((side) => formatNodeNames(side, plan)).join(' from ')}`
+  return `a partition separates ${sides.map((side) => nameNodes(side, plan)).join(' from ')}`
 }

@@ -11,6 +11,7 @@ import { findAnswerWithSteps } from '#visualizer/results/answer.ts'
 import { getEditDiff } from '#visualizer/results/edit-diff.ts'
 import type { ExplainedEdit } from '#visualizer/results/explained-edit.ts'
 import { tryFault } from '#visualizer/results/trial.ts'
+import type { Clicks } from '../own-requests.ts'
 
 const loadProtocolAndRules = (scenario: Scenario) =>
   Promise.all([loadProtocolFor(scenario), loadResultRules(scenario.protocol)])
@@ -39,9 +40,9 @@ export const api = {
     await loadProtocolAndRules(scenario)
   },
 
-  async findAnswer(scenario: Scenario, authored: Scenario, explained: ExplainedEdit, requestTimes: readonly Micros[]) {
+  async findAnswer(scenario: Scenario, authored: Scenario, explained: ExplainedEdit, clicks: Clicks) {
     const { run, rules } = await loadRun(scenario, authored)
-    return findAnswerWithSteps(run, explained, rules, requestTimes)
+    return findAnswerWithSteps(run, explained, rules, clicks)
   },
 
   /** Returns how the scenario ends with each of the faults alone. */

@@ -13,7 +13,7 @@ import { placeDemoSlides, type DemoTimes, type ResultTimes } from '#teach/lectur
 import type { LecturePart } from '#visualizer/share/lecture/schema.ts'
 import type { Run } from '#engine/run/run.ts'
 import { requestAnswer } from '#visualizer/player/ui/state/result-store.ts'
-import { listRequestTimes } from '#visualizer/captions/steps/source.ts'
+import { getClicks } from '#visualizer/captions/steps/source.ts'
 
 /** Returns where a demo pauses for the results that its caption shows for the edits of `plan`. */
 export async function findDemoTimes(run: Run, plan: RunPlan, part: LecturePart): Promise<DemoTimes> {
@@ -114,7 +114,7 @@ function findLastFault(player: Player) {
 async function findResultTime(player: Player): Promise<Micros> {
   const { plan, timeline } = player.run()
   const fault = findLastFault(player)
-  const query = fault && { ...fault, plan: getExplainedPlan(plan), requestTimes: listRequestTimes(player) }
+  const query = fault && { ...fault, plan: getExplainedPlan(plan), ...getClicks(player) }
   const found = query && (await requestAnswer(query))?.results.at(-1)?.at
   // The sandbox may have followed the fault with requests meanwhile, which change its result.
   if (getRunKey(player.run().plan) !== getRunKey(plan)) return findResultTime(player)

@@ -8,12 +8,11 @@ import type { Lecture, LecturePart } from '#visualizer/share/lecture/schema.ts'
 import type { RunPlan } from '#engine/simulator/plan.ts'
 import type { ExplainedEdit } from '#visualizer/results/explained-edit.ts'
 import type { Result, FaultAnswer } from '#visualizer/results/result.ts'
+import type { Clicks } from '#visualizer/results/own-requests.ts'
 
 /** An edit of a run, whose results the worker finds. */
-export interface AnswerQuery extends ExplainedEdit {
+export interface AnswerQuery extends ExplainedEdit, Clicks {
   readonly plan: RunPlan
-  /** The times of the user's own requests, which the steps tell too. */
-  readonly requestTimes: readonly Micros[]
 }
 
 export interface FoundResult {

@@ -24,10 +24,10 @@ import {
   usePlayer,
 } from '#visualizer/player/ui/state/usePlayer.ts'
 import { useEditAnswers } from '#visualizer/player/ui/state/useEditAnswers.ts'
-import { listRequestTimes } from '#visualizer/captions/steps/source.ts'
 import { getResultCaption } from './result-caption.ts'
 import { getQueriedEdit } from './caption-edit.ts'
 import type { ResultState } from '#visualizer/player/ui/state/open-run-types.ts'
+import { getClicks } from '#visualizer/captions/steps/source.ts'
 
 export interface CaptionProps {
   /** The next step after a result that is no failure of safety. */
@@ -106,7 +106,7 @@ function ReachedResult({ say }: { say: string }) {
   const run = player.run()
   const queries = useMemo(() => {
     const explained = findExplainedEdit(run, run.plan.endsAt)
-    return explained ? [{ ...explained, plan: run.plan, requestTimes: listRequestTimes(player) }] : []
+    return explained ? [{ ...explained, plan: run.plan, ...getClicks(player) }] : []
   }, [player, run])
 
   const result = useEditAnswers(queries)[0]?.results.at(-1)

@@ -20,7 +20,7 @@ import { getShownRunEntry, WITNESS_TITLE } from '#visualizer/player/run-list.ts'
 import { getLecturePosition } from '#visualizer/player/ui/state/lecture-position.ts'
 import { isGoalAttemptRun } from '../goal/current-goal.ts'
 import type { AnswerQuery } from '#visualizer/player/ui/state/open-run-types.ts'
-import { listRequestTimes } from '#visualizer/captions/steps/source.ts'
+import { getClicks } from '#visualizer/captions/steps/source.ts'
 
 /** Returns the edit whose result the caption shows, if there is one. */
 export function findCaptionQuery(workspace: Workspace): AnswerQuery | undefined {
@@ -34,7 +34,7 @@ export function findCaptionQuery(workspace: Workspace): AnswerQuery | undefined 
   const placedAt = getPlacedFault(player.session())?.at
   const plan = getCaptionPlan(workspace)
   const explained = findExplainedEdit(player.run(), player.getState().at, placedAt, plan)
-  return explained && { ...explained, plan, requestTimes: listRequestTimes(player) }
+  return explained && { ...explained, plan, ...getClicks(player) }
 }
 
 export const getQueriedEdit = ({ plan, index }: AnswerQuery): UserScriptEdit | undefined =>

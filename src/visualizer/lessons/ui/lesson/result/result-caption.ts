@@ -12,11 +12,11 @@ import { describeEditWithDuration } from '#visualizer/captions/user-edit.ts'
 import { getResultTime, UNSAFE_KINDS, type FaultAnswer, type Remark, type Result } from '#visualizer/results/result.ts'
 import { formatTime } from '#visualizer/scene/text/format.ts'
 import { buildNarration, getResultName, toHeadline, type CaptionModel } from './headline.ts'
-import { findLatestResult, findStepToResult, hasMovedOn } from '#visualizer/results/moving-on.ts'
 import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
 import type { ResultState } from '#visualizer/player/ui/state/open-run-types.ts'
 import { getShownAnswer } from '#visualizer/player/ui/state/selectors/shown-answer.ts'
 import { getQueriedEdit, isPrepared } from './caption-edit.ts'
+import { findLatestResult, findStepToResult, hasMovedOn, findRequestResult } from '#visualizer/results/moving-on.ts'
 
 /** The caption after an edit. The result is its sentence, or its detail once the run or the user has moved on. */
 export interface ResultCaptionModel extends CaptionModel {
@@ -50,6 +50,9 @@ function buildResultCaption(
   if (step) return toStepCaption(step, heading, isPresenting ? '' : describeAddedRequests(player, edit))
   // The player gets the action's own step only after this caption is first shown.
   if (!answer && isAtEdit(player, edit)) return toPending('', heading)
+
+  const ofRequest = findRequestResult(player, answer)
+  if (ofRequest) return toCaption(player, ofRequest, heading)
 
   const limit = findLimit(player, answer, isPresenting)
   if (!result) return narrate(player, heading, limit?.text)
