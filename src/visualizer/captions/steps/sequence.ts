@@ -109,9 +109,12 @@ const toFlight = ({ at, arrivesAt }: Send): Interval => ({ from: at, to: arrives
 const fliesDuring = ({ at, arrivesAt, messageId }: Send, { from, to }: Interval): boolean =>
   messageId.from !== messageId.to && Math.max(at, from) < Math.min(arrivesAt, to)
 
-/** Returns the messages that the nodes send in the engine steps that a sentence tells. */
+/** Returns the messages that a sentence names, or else those that the nodes send in the engine steps that it tells. */
 function listOwnSends({ kind, events }: Sentence, { plan, trace }: NarrationContext): readonly Send[] {
   if (kind === 'result') return []
+
+  const named = events.filter((event) => event.kind === 'send')
+  if (named.length > 0) return named
 
   const sends: Send[] = []
   for (const event of events) {
@@ -128,7 +131,10 @@ function listOwnSends({ kind, events }: Sentence, { plan, trace }: NarrationCont
 
 /** Returns the last messages on the way to some events. */
 function listSendsTo({ events }: Ending, hops: number, { trace }: NarrationContext): readonly Send[] {
-  const listPath = (event: TraceEvent) => listCauses(event, trace).filter((cause) => cause.kind === 'send')
+  const listPath = (event: TraceEvent) =>
+    listCauses(event, trace)
+      .slice(1)
+      .filter((cause) => cause.kind === 'send')
   return events.flatMap((event) => listPath(event).slice(0, hops))
 }
 

@@ -6,6 +6,7 @@ import type { Context } from '../context.ts'
 import { outranks } from '../ranking.ts'
 import { MILD_KINDS, UNSAFE_KINDS } from '../result.ts'
 import { findHarmless, isUnusedRepair } from './harmless.ts'
+import { awaitLastMessages } from './in-flight.ts'
 import { findStepDown, findTakeovers } from './leaders.ts'
 import { completeForModule } from './modules.ts'
 import { findMilestoneChanges } from './milestones.ts'
@@ -113,7 +114,7 @@ function askProtocol(context: Context): readonly Finding[] {
 /** Returns what the protocol finds, and marks the harm that the baseline's faults do anyway. */
 function findOwn(context: Context): readonly Candidate[] {
   const isHarm = ({ kind }: Finding) => !MILD_KINDS.has(kind)
-  const found = askProtocol(context)
+  const found = askProtocol(context).map((finding) => awaitLastMessages(finding, context))
   const usual = found.some(isHarm) ? findUsual(context) : []
 
   return found.map((finding) => ({

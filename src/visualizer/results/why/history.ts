@@ -75,6 +75,17 @@ export const getParent = (event: TraceEvent, { trace }: History) => findParent(e
 
 export const getTrigger = (event: TraceEvent, { trace }: History) => findTrigger(event, trace)
 
+/** Returns some events and all that has led to them, through messages and timers, back to a call. */
+export function listAncestors(events: readonly TraceEvent[], history: History): ReadonlySet<TraceEvent> {
+  // A set's iterator also visits the members that are added on the way.
+  const ancestors = new Set(events)
+  for (const event of ancestors) {
+    const parent = getParent(event, history)
+    if (parent && event.kind !== 'call') ancestors.add(parent)
+  }
+  return ancestors
+}
+
 /** Returns the event at which the wait for a timeout began. A timer that restarts itself has none. */
 export function getStartOfWait(trigger: TraceEvent, history: History): TraceEvent | undefined {
   if (trigger.kind !== 'timer') return undefined

@@ -1,13 +1,25 @@
 /** Chooses the events that show how an algorithm fails or copes after an action. */
+import { hasTrait } from '#engine/simulator/protocol/note-traits.ts'
+import type { ResultKind } from '#engine/simulator/protocol/results.ts'
 import { isCaptionWorthy, type TraceEvent } from '#engine/simulator/trace.ts'
 import { listKeyEvents } from '#visualizer/results/counterexample/selection.ts'
 import { isFaultEvent } from '#visualizer/captions/steps/event-importance.ts'
 import type { Context } from '../context.ts'
 import { hasCauses, UNSAFE_KINDS, type Result } from '../result.ts'
+import { followWork } from './coping.ts'
 import { groupEvents, type Group } from './groups.ts'
-import { getEvents, getParent, getTrigger, isLost, isRetry, readHistory, type History, type Note } from './history.ts'
+import {
+  getEvents,
+  getTrigger,
+  isLost,
+  isRetry,
+  listAncestors,
+  readHistory,
+  type History,
+  type Note,
+} from './history.ts'
 import { findInterrupted } from './interrupted.ts'
-import { changesSubject } from './premises.ts'
+import { changesSubject, findNamedPremises, getNotes } from './premises.ts'
 import { MAX_CAUSES, selectEvents } from './selection.ts'
 import { findListedViolation } from './listed-violation.ts'
 
@@ -44,19 +56,30 @@ export function rankMechanism(results: readonly Result[], context: Context, hist
 
   const aftermath = readAftermath(result, context, history)
   const [ofLast = [], ...ofEarlier] = results.toReversed().map((other) => listCauses(other, aftermath))
-  const deciding = listDecidingSteps([...ofLast, ...ofEarlier.flat()], aftermath)
+  const deciding = listDecidingSteps([...withLastPremiseFirst(ofLast, aftermath), ...ofEarlier.flat()], aftermath)
   const leading = findLeadingNotes([...getEvents(result.subject.events, history), ...deciding.flat()], aftermath)
 
   const withLeadUp = addNewKinds(deciding, leading.filter(aftermath.isUnusual))
   const main = withFirstReaction(withLeadUp, aftermath)
   const unusual = withoutRepetitions(withSideSteps(main, aftermath))
-  return withBackground(unusual, ofLast, leading, aftermath).slice(0, Math.max(unusual.length, FEW_STEPS))
+  const coping = withCoping(unusual, aftermath)
+  return withBackground(coping, ofLast, leading, aftermath).slice(0, Math.max(unusual.length, FEW_STEPS))
 }
 
 function readAftermath(result: Result, context: Context, history: History): Aftermath {
   const isAfterAction = createOrderTest(context)
   const notes = history.notes.filter((note) => isAfterAction(note) && note.at < result.at && !isRetry(note, history))
   return { context, history, result, notes, isAfterAction, isUnusual: createUnusualTest(context) }
+}
+
+/** The step that completes a takeover, such as the votes of a majority, decides even if it is usual, and is dropped last. */
+function withLastPremiseFirst(causes: readonly Cause[], { result, history }: Aftermath): readonly Cause[] {
+  const events = result.kind === 'failover' ? getEvents(result.subject.events.slice(-1), history) : []
+  const premises = events
+    .flatMap((event) => getNotes(event, history))
+    .flatMap((note) => findNamedPremises(note, history))
+  const last = causes.findLast(({ group }) => premises.some((premise) => group.includes(premise)))
+  return last ? [{ ...last, isDeciding: true }, ...causes.filter((cause) => cause !== last)] : causes
 }
 
 const listDecidingSteps = (causes: readonly Cause[], aftermath: Aftermath): readonly Group[] =>
@@ -142,15 +165,8 @@ function listInterruptions({ context, history, result, isAfterAction }: Aftermat
 }
 
 /** Returns the notes of the engine steps that have led to some events, through messages and timers. The latest come first. */
-function findLeadingNotes(events: readonly TraceEvent[], { history, context, notes }: Aftermath): readonly Note[] {
-  const visited = new Set<TraceEvent>()
-  for (const start of events) {
-    let event: TraceEvent | undefined = start
-    for (; event && event.at >= context.from && !visited.has(event); event = getParent(event, history))
-      visited.add(event)
-  }
-
-  const steps = new Set([...visited].map(({ step }) => step))
+function findLeadingNotes(events: readonly TraceEvent[], { history, notes }: Aftermath): readonly Note[] {
+  const steps = new Set([...listAncestors(events, history)].map(({ step }) => step))
   return notes.filter((note) => steps.has(note.step) && isCaptionWorthy(note)).toReversed()
 }
 
@@ -184,6 +200,30 @@ function turnsClientAway(note: Note, { history, result }: Aftermath): boolean {
   return result.subject.request === undefined && trigger.kind === 'deliver' && isClient(trigger.messageId.from)
 }
 
+/** Without an unusual event, an algorithm copes with a fault by its ordinary work, such as the next heartbeat or a quorum. */
+function withCoping(unusual: readonly Group[], aftermath: Aftermath): readonly Group[] {
+  const { result, context, history, isAfterAction } = aftermath
+  if (result.kind !== 'tolerated' && result.kind !== 'delayed') return unusual
+
+  const told = addNewKinds(unusual, listTimeouts(aftermath), 1)
+  if (told.length > 0) return told
+
+  const events = followWork(result, context, history).filter((event) => isAfterAction(event) && event.at < result.at)
+  return withoutRepetitions(events.map((event): Group => [event]))
+}
+
+/** Returns the timeouts that the result's work has waited for, such as the one at which a client retries. */
+function listTimeouts({ result, history, isAfterAction }: Aftermath): readonly Note[] {
+  const work = listAncestors(getEvents(result.subject.events, history), history)
+  return history.notes
+    .filter((note) => isAfterAction(note) && note.at < result.at)
+    .filter((note) => isRetry(note, history) || hasTrait(note, 'silence', history.plan.protocol))
+    .filter((note) => {
+      const trigger = getTrigger(note, history)
+      return trigger.kind === 'timer' && work.has(trigger)
+    })
+}
+
 /** Adds the message that is lost, the request, and the work that they belong to. A harmless result needs none of them. */
 function withBackground(
   told: readonly Group[],
@@ -205,8 +245,20 @@ function withBackground(
 }
 
 /** A sandbox follows an action with requests. Unless a step tells how they begin, their work would appear from nowhere. */
-function findFirstRequest(told: readonly Group[], { history, result, isAfterAction }: Aftermath): readonly Group[] {
+function findFirstRequest(told: readonly Group[], aftermath: Aftermath): readonly Group[] {
+  const { history, result, isAfterAction } = aftermath
   const call = history.trace.find((event) => event.kind === 'call' && isAfterAction(event))
   const isUntold = call && call.at < result.at && told.every(([first]) => first.at > call.at)
-  return isUntold ? [[call]] : []
+  return isUntold && !isOtherWork(call, told, aftermath) ? [[call]] : []
+}
+
+/** These results are about the roles of servers, and come with or without a request. */
+const ROLE_KINDS: ReadonlySet<ResultKind> = new Set(['failover', 'split-brain', 'declared-dead'])
+
+/** A result about roles or about one request needs no call that has not led to it. Others may rest on what a call stores. */
+function isOtherWork(call: TraceEvent, told: readonly Group[], { history, result }: Aftermath): boolean {
+  const { kind, subject } = result
+  if (!ROLE_KINDS.has(kind) && subject.request === undefined) return false
+
+  return !listAncestors([...getEvents(subject.events, history), ...told.flat()], history).has(call)
 }

@@ -68,14 +68,20 @@ export function tellResults(results: readonly Result[], context: Context, interr
 
   const ranked = rankMechanism(headlines, context, history)
     .map((group) => toEventSentence(group, describeGroup(group, history)))
-    // A result or a request tells its own instant.
-    .filter(({ at }) => at < ending.at && fixed.every((other) => other.at !== at))
+    .filter((sentence) => sentence.at < ending.at && !fixed.some((other) => covers(other, sentence)))
   const { steps, sentences } = fitToBudget(ranked.slice(0, MAX_STEPS), { history, from, ending, fixed })
 
   const until = Math.min(last.until, nextActionAt, ...requestTimes.filter((at) => at >= last.at))
   const all = [...steps, ...toLastStep({ ...last, until }, from, history)]
   const resultAt = headlines.findLast(({ at }) => at < nextActionAt)?.at
   return { steps: all.map((step): PlaybackStep => ({ ...step, resultAt })), sentences }
+}
+
+/** A result or a request tells its own instant, except for a decision that follows from the result's own note. */
+function covers(fixed: Sentence, { at, events: [event] }: Sentence): boolean {
+  const [own] = fixed.events
+  const isConsequence = own?.kind === 'note' && event?.kind === 'note' && own.step === event.step && own.id < event.id
+  return fixed.at === at && !isConsequence
 }
 
 /** Only the latest of the user's requests is told, so that quick clicks do not fill the steps. */
@@ -105,7 +111,7 @@ function fitToBudget(ranked: readonly Sentence[], course: Course): Told {
 /** Puts sentences in order with the earlier results and the user's requests, after the wait for the first of them. */
 function arrange(sentences: readonly Sentence[], course: Course): readonly PlaybackStep[] {
   const { history, from, ending, fixed } = course
-  const all = [...introduceRivals(sentences, history), ...fixed]
+  const all = [...fixed, ...introduceRivals(sentences, history)]
   const ordered = all
     .toSorted((a, b) => a.at - b.at)
     .map((sentence) => ({ ...sentence, at: Math.max(sentence.at, from) }))
@@ -141,13 +147,15 @@ function introduceRival(sentence: Sentence, all: readonly Sentence[], history: H
 
   const getRole = (id: NodeId) => history.roles.findLast(({ node, step }) => node === id && step < trigger.step)
   const sender = trigger.messageId.from
-  const actors = all.filter(({ at }) => at < sentence.at).flatMap(({ events }) => events.flatMap(getEventNodes))
+  const told = all.filter(({ at }) => at < sentence.at).flatMap(({ events }) => events)
+  const actors = told.flatMap(getEventNodes)
   // In a ring, a node that only forwards an id has the candidate's role too.
   const isCandidate = (id: NodeId) => {
     const { kind, event: cause = -1 } = getRole(id) ?? {}
     return kind === 'candidate' && history.trace[cause]?.kind !== 'deliver'
   }
-  if (!isCandidate(sender) || actors.includes(sender) || !actors.some(isCandidate)) return sentence
+  const isToldCandidate = (id: NodeId) => isCandidate(id) && told.some(({ step }) => step === getRole(id)?.step)
+  if (!isCandidate(sender) || actors.includes(sender) || !actors.some(isToldCandidate)) return sentence
 
   return { ...sentence, text: `${getNodeName(history.plan, sender)} is a candidate too. ${sentence.text}` }
 }

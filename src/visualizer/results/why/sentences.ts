@@ -20,6 +20,7 @@ export function describeGroup(group: Group, history: History): string {
 
   if (first.kind === 'note') return describeNotes(first, notes, history)
   if (isLost(first)) return describeLosses(first, losses, history)
+  if (first.kind === 'send') return describeSend(first, history)
   if (first.kind === 'deliver') return describeDelivery(first, history)
   if (first.kind === 'start') return describeFirstLeader(first.node, history)
   return first.kind === 'script' ? describeActions(actions, history) : narrateEvent(first, history)
@@ -52,6 +53,14 @@ function describeNotes(first: Note, notes: readonly Note[], history: History): s
 
 const formatType = (type: string, { plan }: History): string =>
   getIdLabel(plan.protocol, 'messages', type).replace(/ message$/, '')
+
+function describeSend({ id, messageId: { from, to, type } }: TraceEventOf<'send'>, history: History): string {
+  const [sender = '', receiver] = [from, to].map((node) => getNodeNameInSentence(history.plan, node))
+  const followsLoss = history.lost.some(
+    ({ send, messageId }) => send < id && messageId.from === from && messageId.to === to && messageId.type === type,
+  )
+  return `${capitalize(sender)} sends ${followsLoss ? 'the next' : 'its'} “${formatType(type, history)}” message to ${receiver}.`
+}
 
 function describeDelivery({ at, messageId }: TraceEventOf<'deliver'>, history: History): string {
   const { from, to, type, sentAt } = messageId
