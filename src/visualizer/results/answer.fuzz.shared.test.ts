@@ -111,6 +111,7 @@ const regressions: readonly [slug: string, seed: number, bug: string][] = [
   ['byzantine-generals', 1798778472, 'the oracle expected the result of a drop, not of a crash placed before it'],
   ['bully', 1799100000, 'the oracle missed a split brain that begins between two steps'],
   ['chord', 7700, 'a response showed a server’s id instead of its name'],
+  ['three-phase-commit', 1799142165, 'the oracle took a request that failed during a delay for an outage'],
   ['paxos', 1798778475, 'the oracle expected the result of a drop, not of a partition placed before it'],
 ]
 

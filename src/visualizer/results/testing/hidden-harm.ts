@@ -11,7 +11,10 @@ import { getViolations, type Evidence } from './data-checks.ts'
 
 /** Checks what a harmless result leaves out. It reads only the run, and none of the findings. */
 
-type Period = Pick<Evidence, 'from' | 'until'>
+interface Period extends Pick<Evidence, 'from' | 'until'> {
+  /** The end of the delay that the result is about, or else `from`. */
+  readonly resumedAt: Micros
+}
 
 const brokenStates: Readonly<Record<string, (run: Run, period: Period) => boolean>> = {
   'No client is served': servesNoClient,
@@ -26,7 +29,8 @@ export function checkHiddenHarm(result: Result, evidence: Evidence): string | un
   const isHarmless = MILD_KINDS.has(result.kind) && result.kind !== 'pending' && result === results.at(-1)
   if (!isHarmless) return undefined
 
-  const period = { from: evidence.from, until: Math.min(until, shownUntil) }
+  const resumedAt = result.kind === 'delayed' ? result.since : evidence.from
+  const period = { from: evidence.from, resumedAt, until: Math.min(until, shownUntil) }
   const states = Object.entries(brokenStates)
   return states.find(([, holds]) => holds(run, period) && !holds(runWithoutFaults(), period))?.[0]
 }
@@ -42,7 +46,8 @@ function servesNoClient(run: Run, period: Period): boolean {
   const later = requests.filter(({ calledAt }) => calledAt >= period.from)
   const latest = uniqueBy(requests.toReversed(), ({ client }) => client)
 
-  const isTried = later.some(({ calledAt }) => calledAt <= getDeadline(period))
+  // A request that fails while earlier work is held up does not show that the cluster stays broken.
+  const isTried = later.some(({ calledAt }) => calledAt >= period.resumedAt && calledAt <= getDeadline(period))
   const lastActionMs = run.plan.script.findLast(
     (entry) => isFaultOrRepair(entry) && msToMicros(entry.atMs) < period.from,
   )?.atMs
