@@ -13,6 +13,10 @@ export function areConnected({ sides, links }: Network, a: NodeId, b: NodeId): b
   return !links.some(({ from, to, cut, isPartialCut }) => cut && !isPartialCut && isBetween(from, to))
 }
 
+/** Returns true if a partition or a cut stops the messages from one node to another. */
+export const isBlocked = ({ sides, links }: Network, from: NodeId, to: NodeId): boolean =>
+  !areConnected({ sides, links: links.filter((link) => link.from === from) }, from, to)
+
 /** Returns those of `ids` that are running and connected to `from`. That includes `from` itself, if it is among them. */
 export function getReachableNodes(world: WorldSnapshot, from: NodeId, ids: readonly NodeId[]): readonly NodeId[] {
   const isRunning = (id: NodeId) => world.nodes.some(({ state }) => state.id === id && state.up === 'up')

@@ -11,7 +11,7 @@ import { getNodesWithHiddenState } from '#visualizer/scene/hidden-nodes.ts'
 /** The export of a protocol's `figures.ts`: for each kind, a function that returns the figure's data. */
 type ProtocolFigures = Readonly<Record<string, (input: FigureInput) => unknown>>
 
-type FigureFactory = (data: unknown, nameOf: FigureInput['nameOf']) => Figure
+type FigureFactory = (data: unknown, nameOf: FigureInput['nameOf'], world: FigureInput['world']) => Figure
 
 const protocolFiles = import.meta.glob<ProtocolFigures>('../../../../protocols/*/teaching/figures.ts', {
   import: 'figures',
@@ -54,7 +54,10 @@ export async function loadFigure(plan: RunSetup): Promise<void> {
   ])
   const getData = figures?.[kind]
   const missing = createNotice(`${plan.protocol.title} has no “${kind}” figure. Remove stage.figure from the scenario.`)
-  loaded.set(id, getData && createFigure ? (input) => createFigure(getData(input), input.nameOf) : () => missing)
+  loaded.set(
+    id,
+    getData && createFigure ? (input) => createFigure(getData(input), input.nameOf, input.world) : () => missing,
+  )
 }
 
 interface FigureOptions {

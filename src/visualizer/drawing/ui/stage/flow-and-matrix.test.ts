@@ -174,3 +174,26 @@ test('SWIM shows the indirect probe, or that of the selected member, and then wh
   const believers = swim.matrix(inputAt(run, 1320)).rows.filter(({ getBelief }) => getBelief?.('n5')?.is === 'dead')
   expect(believers.map(({ name }) => name)).toEqual(['S3'])
 })
+
+test('an arrow of a flow is solid only while its link delivers', async () => {
+  const countDashed = async (script: Scenario['script']) => {
+    const marks = draw(await createRun('chain-replication', { script }), 390, BOXES.laptop)
+    return marks.filter((mark) => 'isDashed' in mark && mark.isDashed && !mark.fill).length
+  }
+  const usual = await countDashed([])
+
+  expect(await countDashed([{ atMs: 375, do: 'cut', from: 'n1', to: 'n2', oneWay: true }])).toBe(usual + 1)
+  expect(await countDashed([{ atMs: 375, do: 'cut', from: 'n3', to: 'n1' }])).toBe(usual)
+  expect(
+    await countDashed([
+      {
+        atMs: 375,
+        do: 'partition',
+        sides: [
+          ['n1', 'n3', 'c1'],
+          ['m', 'n2'],
+        ],
+      },
+    ]),
+  ).toBe(usual + 2)
+})
