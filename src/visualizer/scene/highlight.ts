@@ -75,6 +75,8 @@ export interface MessageMark extends Period {
   readonly text: string
   /** `unsent`: its sender has not sent it. `waiting`: it is held. `sent`: nothing has stopped it. */
   readonly fate: MessageLossReason | 'unsent' | 'waiting' | 'sent'
+  /** The reason for its fate, if the figure no longer shows it: `S1 was down`. */
+  readonly reason?: string | undefined
   /** The trace id of its `send` event. */
   readonly send?: number | undefined
 }
@@ -114,4 +116,5 @@ const FATE_LABELS: Readonly<Record<MessageMark['fate'], string>> = {
 }
 
 /** Returns the words at the place where a message has ended: `COMMIT dropped`. */
-export const formatMessageMark = ({ text, fate }: MessageMark): string => `${text} ${FATE_LABELS[fate]}`.trim()
+export const formatMessageMark = ({ text, fate, reason }: MessageMark): string =>
+  `${text} ${FATE_LABELS[fate]}`.trim() + (reason ? ` (${reason})` : '')

@@ -54,7 +54,7 @@ export const results: ResultRules<State, Config, NoteName> = {
     const cutOff = findCutOff(context)
     const isAllCutOff = cutOff && getRunningIds(context).every((id) => cutOff.nodes.includes(id))
     if (isAllCutOff && getTarget(context) === getServer(context)) return [cutOff, found]
-    return [findStoppedServer(context) ?? cutOff, found]
+    return [findStoppedServer(context) ?? cutOff, found, found?.kind === 'blocked' ? findReturn(context) : undefined]
   },
 
   // A step sets a fast clock back in runs without faults too.
@@ -458,6 +458,15 @@ function findRound(context: Context): OwnFinding | undefined {
       ? because(`${describeAverage(end, context)} without ${names(...missing)}`, limit)
       : `${describeAverage(end, context)} and sends each node its adjustment, because every node responded in this round`
   return findIgnoredCopy(context) ?? toFinding(actionIsRepair ? 'recovered' : 'tolerated', end, describe)
+}
+
+/** Finds a node that a repair brings back into the rounds, while others stay out. */
+function findReturn(context: Context): OwnFinding | undefined {
+  const before = { ...context, run: context.previous }
+  const note = context.run.notes('adjusts').find(({ node }) => !isSynchronizedAfter(node, context.from, before))
+  if (!note || !context.actionIsRepair) return undefined
+
+  return toFinding('recovered', note, () => `${context.names(note.node)} is polled and adjusted again`)
 }
 
 function findChangedReading(rounds: readonly Note[], context: Context): OwnFinding | undefined {

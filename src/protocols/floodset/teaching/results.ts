@@ -6,6 +6,7 @@ import {
   describeTiming,
   explainRuleOff,
   findDecisionResult,
+  getDropped,
   getRunningServers,
   isClockFault,
   type ResultContext,
@@ -80,6 +81,10 @@ function explainAgreement(nodes: readonly Node[], at: Micros, context: Context):
 
   if (nodes.length === 1) return `a node decides the minimum of its W after ${rounds}, and waits for no other`
   if (isClockFault(context)) return 'clocks only time the rounds, and the smallest input still reaches all in time'
+  const lost = getDropped(context)
+  const known = lost && run.serversAt(lost.at).find(({ id }) => id === lost.to)?.context.known
+  if (known && (lost.message as Message).values.every((value) => known.includes(value)))
+    return `${names(lost.to)} already had every value of the dropped message`
   return `each sends its W to all in ${rounds}, so the smallest input still gets around`
 }
 

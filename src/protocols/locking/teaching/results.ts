@@ -162,15 +162,18 @@ function findLostTransaction(context: Context): OwnFinding | undefined {
   }
 }
 
-function explainForgotten({ at }: Statement, { run, names }: Context): Wording | undefined {
+function explainForgotten({ at }: Statement, { run, replayWithout, names }: Context): Wording | undefined {
   for (const stop of run.actions.filter(({ entry }) => entry.do === 'crash' || entry.do === 'wipe')) {
     const home = run.serversAt(stop.at - 1).find(({ id }) => stop.nodes.includes(id))
     const lost = home?.context.transactions.find(isUnfinished)
     if (!home || !lost || stop.at > at) continue
 
     const txn = getTxnName(lost.name)
+    const commits = replayWithout(stop.entry, run.to)?.notes('commits')
+    const loss = `was lost with the memory of its home site, ${names(home.id)}`
+    const isStuckAnyway = commits?.every((commit) => getTxn(commit) !== txn)
     return {
-      text: `${txn} never ends, because it was lost with the memory of its home site, ${names(home.id)}`,
+      text: isStuckAnyway ? `${txn} ${loss}, but would not commit anyway` : `${txn} never ends, because it ${loss}`,
       labels: [{ nodes: [home.id], text: `${txn} never ends`, items: [txn], isNotice: true }],
     }
   }

@@ -102,7 +102,7 @@ function findMessageResult(context: Context): OwnFinding | undefined {
   if (isClockFault(context))
     return receipt && { ...aboutNote(receipt), kind: 'tolerated', describe: () => clocks(context) }
 
-  const missing = actionIsRepair && receipt ? undefined : findMissingMessage(context)
+  const missing = actionIsRepair ? undefined : findMissingMessage(context)
   if (missing || !receipt) return missing
 
   const kind = getHarmlessKind(context)
@@ -112,8 +112,7 @@ function findMessageResult(context: Context): OwnFinding | undefined {
 }
 
 function findMissingMessage(context: Context): OwnFinding | undefined {
-  const losses = context.actionIsRepair ? context.run.undelivered : getNewLosses(context)
-  const lost = losses.find(({ message }) => message.type === 'msg')
+  const lost = getNewLosses(context).find(({ message }) => message.type === 'msg')
   const message = lost?.message as Message | undefined
   if (!lost || message?.type !== 'msg') return undefined
 

@@ -48,6 +48,7 @@ export const results: ResultRules<State, Config, NoteName> = {
   find: (context) => [
     ...context.run.notes(...STOP_NOTES).map((stop) => toShutdown(stop, context)),
     findSeparateClusters(context),
+    findOutage(context),
   ],
 
   review: (finding, context) =>
@@ -124,6 +125,7 @@ function describeSilence(note: Note, context: Context): string | undefined {
 // Changes of the cluster
 
 const STOP_NOTES: readonly NoteName[] = ['stopsAsSmaller', 'stopsAsHalf', 'stopsIncomplete', 'stopsEmpty']
+const SHUT_DOWN = { text: 'shut itself down', isNotice: true }
 
 function toShutdown(stop: Note, context: Context): OwnFinding {
   const { run, previous, config, actionIsRepair, second } = context
@@ -139,10 +141,9 @@ function toShutdown(stop: Note, context: Context): OwnFinding {
   if (usual && isDatabaseUp && !actionIsRepair && Math.abs(at - usual.at) >= second)
     return { ...about, kind: 'side-effect', describe: () => describeShiftedStop(stop, at - usual.at, context) }
 
-  const labels = [{ text: 'shut itself down', isNotice: true }]
   return {
     ...about,
-    labels,
+    labels: [SHUT_DOWN],
     kind: isDatabaseUp ? 'declared-dead' : 'blocked',
     describe: () => describeStop(stop, context),
   }
@@ -238,13 +239,18 @@ function describeIdleTarget(context: Context): string | undefined {
     : undefined
 }
 
-function describeOutage(context: Context): string | undefined {
-  const isDown = [context.from, context.run.to].every((at) => getServingHosts(at, context).length === 0)
-  const hasShutDown = getRunningServers(context.from, context).some((host) => host.context.isStopped)
-  return isDown && hasShutDown
-    ? 'the database is down, and a server that has shut down must restart to rejoin'
-    : undefined
+/** Finds a database that was down before the action, and stays down. */
+function findOutage(context: Context): OwnFinding | undefined {
+  const { from, run, names } = context
+  const nodes = getRunningServers(from, context).flatMap((host) => (host.context.isStopped ? host.id : []))
+  if (nodes.length === 0 || [from, run.to].some((at) => getServingHosts(at, context).length > 0)) return undefined
+
+  const describe = () => `the database is down: ${names(...nodes)} shut down, and must restart to rejoin`
+  return { kind: 'blocked', at: from, subject: { type: 'cluster' }, nodes, describe, labels: [SHUT_DOWN] }
 }
+
+const describeOutage = (context: Context): string | undefined =>
+  findOutage(context) && 'the database is down, and a server that has shut down must restart to rejoin'
 
 // Failures of safety
 
@@ -316,7 +322,7 @@ function reviewCallAtShutdown(finding: Finding, context: Context): Revision | un
   const isMinority = stop.note === 'stopsAsSmaller' || stop.note === 'stopsAsHalf'
   const purpose = isMinority ? ' to prevent a split brain' : ''
   const describe = (fact: string) => `${fact}, and its server, ${context.names(stop.node)}, shuts down${purpose}`
-  const labels = [{ nodes: [stop.node], text: 'shut itself down', isNotice: true }]
+  const labels = [{ ...SHUT_DOWN, nodes: [stop.node] }]
   return { at: Math.max(finding.at, stop.at), events: [stop.id], describe, labels }
 }
 

@@ -1,3 +1,5 @@
+import { isBlocked } from '#engine/simulator/network/reachability.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
 import { uniqueBy } from '#engine/lib/lists.ts'
 import { isLasting, withAside, type Candidate } from '../candidate.ts'
 import { createContext, type Context } from '../context.ts'
@@ -22,7 +24,8 @@ export function withLastingHarm(own: readonly Candidate[], found: readonly Candi
   if (outage) return withAside([{ ...outage, isOfCombinedFaults: true }], { is: 'hidden', other: last }, last.since)
 
   const ofAction = [...own, ...found.filter(({ occursInBaseline }) => !occursInBaseline)]
-  const harm = selectResults(harms.filter((other) => !ofAction.some((result) => covers(result, other)))).at(-1)
+  const isNews = (other: Candidate) => !ofAction.some((result) => covers(result, other)) && !isOver(other, last.since)
+  const harm = selectResults(harms.filter(isNews)).at(-1)
   return harm && isTimely(harm, last, context) ? withAside(own, { is: 'lasting', other: harm }, harm.since) : own
 }
 
@@ -53,6 +56,14 @@ function isOvertaken({ kind, request, context: { run } }: Candidate): boolean {
     .worldAt(run.to)
     .operations.filter((other) => other.client === client && other.op.op === op.op && other.calledAt >= returnedAt)
     .some(({ outcome }) => outcome === 'ok')
+}
+
+/** Returns true if by `at` a request has ended, and the partitions and cuts that stopped its messages have healed. */
+function isOver({ request, undelivered, context }: Candidate, at: Micros): boolean {
+  if ((request?.returnedAt ?? Infinity) > at || undelivered.length === 0) return false
+
+  const world = context.run.worldAt(at)
+  return undelivered.every(({ why, from, to }) => why === 'blocked' && !isBlocked(world, from, to))
 }
 
 export function breaksCluster(harm: Candidate): boolean {

@@ -52,7 +52,10 @@ function toMessageMark(missing: MissingMessage, { since, context }: Candidate): 
   if (missing.why === 'unsent') return { ...mark, since }
 
   const until = context.history.late.find(({ send }) => send === missing.send)?.arrivedAt
-  return { ...mark, send: missing.send, since: missing.at, until }
+  const hasRestarted =
+    why === 'refused' && context.run.worldAt(since).nodes.some(({ state }) => state.id === to && state.up !== 'down')
+  const reason = hasRestarted ? `${context.names(to)} was down` : undefined
+  return { ...mark, reason, send: missing.send, since: missing.at, until }
 }
 
 function markDelayedMessage({ kind, occursInBaseline, context }: Candidate): readonly MessageMark[] {

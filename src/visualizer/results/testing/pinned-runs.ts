@@ -56,14 +56,19 @@ export async function createPinnedRun({ id, settings, added, removed }: PinnedRu
   return run.edit([...subtractInterventions(run.plan.script, removed), ...added])
 }
 
-/** Returns all that the caption and the figure say about the last action of a run. */
-export async function describeResults(run: Run): Promise<readonly string[]> {
+/** Returns the results of the last action of a run. */
+export async function findResults(run: Run): Promise<readonly Result[]> {
   const edit = findExplainedEdit(run, Infinity)
   const answer = edit && findAnswer(run, edit, await loadResultRules(run.plan.scenario.protocol))
   if (!answer) throw new Error(`A run of ${run.plan.scenario.id} has no result. Add a fault or a repair to it.`)
 
-  const lines = answer.results.flatMap((result, i) => describeResult(result, answer.results[i - 1], run))
-  return [...new Set(lines)]
+  return answer.results
+}
+
+/** Returns all that the caption and the figure say about the last action of a run. */
+export async function describeResults(run: Run): Promise<readonly string[]> {
+  const results = await findResults(run)
+  return [...new Set(results.flatMap((result, i) => describeResult(result, results[i - 1], run)))]
 }
 
 function describeResult(result: Result, earlier: Result | undefined, { plan }: Run): readonly string[] {

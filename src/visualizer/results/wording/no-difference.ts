@@ -1,4 +1,5 @@
-import type { Finding } from '#engine/simulator/protocol/results.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
+import type { Finding, UndeliveredMessage } from '#engine/simulator/protocol/results.ts'
 import type { OperationRecord } from '#engine/simulator/world.ts'
 import { getTarget } from '#engine/protocol-kit/results/context.ts'
 import { isIdle } from '#engine/protocol-kit/results/tolerance.ts'
@@ -29,9 +30,18 @@ function describeFutileRepair(context: Context): string {
   if (isUntried(context))
     return isBack ? `${names(action.node)} runs again, but no request follows` : 'no request follows this repair'
 
+  if (isBack && isCutOff(action.node, context)) return `${names(action.node)} runs again, but is still cut off`
+
   const allFail = requests.length > 0 && requests.every(({ outcome }) => outcome !== 'ok')
   const work = allFail ? 'still no request gets an OK' : 'the algorithm gets as far as without this repair'
   return isBack ? `${names(action.node)} runs again, but ${work}` : work
+}
+
+/** Returns true if the node is used, but a partition or a cut stops all its messages. */
+function isCutOff(node: NodeId, { run }: Context): boolean {
+  const isOwn = ({ from, to }: Pick<UndeliveredMessage, 'from' | 'to'>) => from !== to && (from === node || to === node)
+  const isReached = run.events.some((event) => event.kind === 'deliver' && isOwn(event.messageId))
+  return !isReached && run.undelivered.some((lost) => lost.why === 'blocked' && isOwn(lost))
 }
 
 /** Returns true if there are clients, but none of their requests meets the action. */

@@ -174,7 +174,9 @@ function describeGuarantee(result: Candidate): readonly Remark[] {
 
   // The full text names the first fault outside the model, which would read as the cause.
   const text = needsEveryFault(result) ? humanizeIdsAndTimes(assumption.text, context.plan) : assumption.summary
-  return [...guarantee, ...remark('outside-model', text)]
+  // So would the setting under which nodes may wait forever, such as a lack of deadlock handling.
+  const mayMislead = result.kind === 'blocked' && disclaimer !== undefined
+  return [...(mayMislead ? [] : guarantee), ...remark('outside-model', text)]
 }
 
 const needsEveryFault = ({ faults, at, context }: Candidate): boolean =>

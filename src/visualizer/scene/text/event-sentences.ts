@@ -56,13 +56,18 @@ export function convertTimesInText(text: string, plan: RunPlan): string {
 const OP_ID = /(?<![\w-])([A-Za-z][\w-]*)@(\d+(?:\.\d+)?)(?:\.\d+)?\b/g
 
 /** Replaces operation ids such as `c1@1005` with the client id, plus the time if that client occurs twice. */
-function replaceOpIds(text: string): string {
+function replaceOpIds(text: string, plan: RunPlan): string {
   const ids = new Set(text.match(OP_ID))
   const clients = [...ids].map((id) => id.split('@')[0])
-  return text.replaceAll(OP_ID, (_, client: string, ms: string) =>
-    clients.indexOf(client) === clients.lastIndexOf(client) ? client : `${client} (${ms} ms)`,
-  )
+  return text.replaceAll(OP_ID, (id, client: string, ms: string) => {
+    if (!makesRequests(client, plan)) return id
+    return clients.indexOf(client) === clients.lastIndexOf(client) ? client : `${client} (${ms} ms)`
+  })
 }
+
+/** A protocol may give its servers ids of the same form, as a CRDT does for a new counter entry. */
+const makesRequests = (node: string, { nodes, protocol }: RunPlan): boolean =>
+  protocol.operations.some(({ by }) => by !== 'client') || !nodes.some(({ id, client }) => id === node && !client)
 
 /** Rewords requests with the protocol's template: `Ana's charge of 100 to ana` becomes `Ana's “pay 100 from ana”`. */
 function applyOpTemplates(text: string, { protocol }: RunPlan): string {
@@ -78,7 +83,7 @@ function applyOpTemplates(text: string, { protocol }: RunPlan): string {
 
 /** Makes text from a checker or protocol readable: replaces ids with names, and rounds times. */
 export const humanizeIdsAndTimes = (text: string, plan: RunPlan): string =>
-  roundTimes(withNodeDisplayNames(replaceOpIds(convertTimesInText(applyOpTemplates(text, plan), plan)), plan))
+  roundTimes(withNodeDisplayNames(replaceOpIds(convertTimesInText(applyOpTemplates(text, plan), plan), plan), plan))
 
 /** For text that has names already. A node's id may be an ordinary word, such as `new`. */
 export const humanizeTimes = (text: string, plan: RunPlan): string => roundTimes(convertTimesInText(text, plan))

@@ -2,7 +2,7 @@ import type { Micros, NodeId, NodeState } from '#engine/simulator/protocol.ts'
 import type { Finding, Illustration, OwnFinding, Statement, Wording } from '#engine/simulator/protocol/results.ts'
 import type { TraceEvent } from '#engine/simulator/trace.ts'
 import type { OperationRecord } from '#engine/simulator/world.ts'
-import { because, describeLossCause, listObstacles } from '../causes.ts'
+import { because, describeLossCause, describeStopped, listObstacles } from '../causes.ts'
 import { getServer, getServerIds, type Context } from '../context.ts'
 import { illustrateMissingQuorum } from '../illustrations.ts'
 import { getEvents, getField, type Arrival, type Period } from '../messages.ts'
@@ -245,6 +245,22 @@ function findVacancy<S>(voters: readonly NodeId[], until: Micros, context: Conte
   return { since: changes.at(-MAX_CHANGES)?.at ?? context.from, followsReign: false }
 }
 
+/** A candidate's first attempt, and the voters of its configuration. */
+interface Candidacy {
+  readonly voters: readonly NodeId[]
+  readonly first: Note
+}
+
+/** A server that was removed may still ask the others for votes, and get their replies. */
+const excludes = (a: Candidacy, b: Candidacy): boolean =>
+  !a.voters.includes(b.first.node) && b.voters.includes(a.first.node)
+
+function describeVoters({ voters, first }: Candidacy, outsiders: readonly NodeId[], at: Micros, context: Context) {
+  const { names } = context
+  const configuration = `${names(first.node)}’s configuration has only ${names(...voters)}, and not ${names(...outsiders)}`
+  return [configuration, describeStopped(voters, at, context)].filter(Boolean).join('. ')
+}
+
 /** Finds a server that tries again and again to replace the leader, while its group has none. */
 export function findFailingElections<S>(context: Context<S>, algorithm: LeaderAlgorithm<S>) {
   const { run, from } = context
@@ -268,12 +284,15 @@ export function findFailingElections<S>(context: Context<S>, algorithm: LeaderAl
   })
 
   // If a candidate reaches a quorum, the outage does not last because another one is cut off.
-  const failure = failures.find(({ first }) => !describeMissingVotes(first, until, context, algorithm)) ?? failures[0]
+  const members = failures.filter((one) => !failures.some((other) => excludes(other, one)))
+  const failure = members.find(({ first }) => !describeMissingVotes(first, until, context, algorithm)) ?? members[0]
   if (!failure || fact === undefined) return undefined
 
   const { voters, first, second } = failure
+  const outsiders = failures.flatMap((other) => (excludes(failure, other) ? other.first.node : []))
   const describe = () => ({
     text: because(fact, describeFailure(first, second, until, context, algorithm)),
+    remark: outsiders.length > 0 ? describeVoters(failure, outsiders, until, context) : undefined,
     ...illustrateCandidacy(first, until, context, algorithm),
   })
   const events = [first.id, second.id]

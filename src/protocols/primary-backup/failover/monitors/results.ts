@@ -243,8 +243,9 @@ function explainMinReplicas(statement: Statement, context: Context) {
 }
 
 function explainNoPrimary(statement: Statement, context: Context) {
-  const { fact, at } = statement
+  const { fact, at, undelivered } = statement
   const hasPrimary = (time: Micros) => getPrimaries(time, context).length > 0
+  if (undelivered.some((lost) => lost.why === 'blocked' && hasPrimary(lost.at))) return undefined
   if ([at, getEndOfWait(statement, context), getNextActionTime(at, context) - 1].some(hasPrimary)) return undefined
   if (!getRunningServers(at, context).some(isDataServer)) return because(fact, 'no data server is running')
 

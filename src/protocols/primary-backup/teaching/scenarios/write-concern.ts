@@ -166,7 +166,7 @@ export const scenario: Scenario<NoteName> = {
           },
           {
             when: { note: 'rolledBack' },
-            say: 'S1 rolls back its unreplicated writes. None of them was acknowledged.',
+            say: 'With the majority write concern, S1 rolls back its unreplicated writes too. But none of them was acknowledged.',
           },
         ],
       },
