@@ -19,7 +19,7 @@ export interface TrafficRecord {
   count?: number | undefined
 }
 
-/** What the Drop tool has done to get a message to drop. `script` has the request that it has added. */
+/** The way in which the Drop tool has got a message to drop. `script` has the request that it has added. */
 type DropPreparation = { readonly is: 'rewind' } | { readonly is: 'request'; readonly script: readonly Intervention[] }
 
 const listRequests = (script: readonly Intervention[]) => script.filter((entry) => entry.do === 'op')

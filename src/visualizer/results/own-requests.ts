@@ -68,7 +68,7 @@ const HARM_KINDS: ReadonlySet<ResultKind> = new Set(['blocked', 'rejected', 'out
 
 const isHarm = ({ kind }: Candidate): boolean => HARM_KINDS.has(kind)
 
-/** Of the requests of one click, the first that is harmed stays. An OK is shown only if all of them get one. */
+/** Chooses the first harmed request of a click. An OK is shown only if all its requests get one. */
 function chooseOutcomes(requests: readonly OperationRecord[], found: readonly Candidate[], context: Context) {
   const harmed = requests.flatMap((request) => findHarm(request, found, context) ?? [])
   if (harmed.length > 0) return harmed.toSorted((a, b) => a.since - b.since).slice(0, 1)

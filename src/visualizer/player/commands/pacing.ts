@@ -9,7 +9,7 @@ import { getPlacedFault, seekToResult, seekToTime, type PlayerSession } from '..
 import { findStepAt, type PlaybackStep } from '../steps.ts'
 import { type FrameAdvance, type Playback, type StepSource, type ToldSteps, NOTHING_TOLD } from '../pacer.ts'
 
-/** What is said about a run. The pacer reads it, and gives each step its time. */
+/** The source of a run's steps. The pacer reads it, and gives each step its time. */
 export interface Narrator {
   /** Returns the steps that need no result, if the run has no captions of its own. */
   readonly getSteps: StepSource

@@ -28,7 +28,7 @@ import type {
 
 interface Fields {
   // Derived from the run.
-  /** What the edit at the playhead has caused. Only `result-store.ts` sets it. */
+  /** The result of the edit at the playhead. Only `result-store.ts` sets it. */
   result: ResultState
 
   // The view that a link repeats, so that its recipient sees the same figure.

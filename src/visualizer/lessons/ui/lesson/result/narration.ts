@@ -17,7 +17,7 @@ import { findCaptionQuery, getQueriedEdit, isPrepared } from './caption-edit.ts'
 import { describeEdit } from './result-caption.ts'
 import { NOTHING_TOLD, type ToldSteps, hasSameEvents } from '#visualizer/player/pacer.ts'
 
-/** Keeps the open run's result up to date, and plays the run in steps. Returns a function that ends this. */
+/** Keeps the open run's result up to date, and gives playback its steps. Returns a function that ends this. */
 export function narrate(workspace: Workspace): () => void {
   const { player } = workspace
   const stopResults = followResults(workspace)
