@@ -42,16 +42,21 @@ export const acknowledgedWriteOutcomes = {
   outOfReach: `OK, ${durabilityLabels.outOfReach}`,
 }
 
-export function getOperationTableRows(run: Run, moment: RunMoment): readonly OperationTableRow[] {
+/** Describes the clients' operations among `records`, which are by default all up to `moment`. */
+export function getOperationTableRows(
+  run: Run,
+  moment: RunMoment,
+  records = run.timeline.worldAt(moment).operations,
+): readonly OperationTableRow[] {
   const durabilities = run.writeStatusesAt(moment)
   const { plan, timeline } = run
-  const { operations, nodes } = timeline.worldAt(moment)
+  const { nodes } = timeline.worldAt(moment)
   const down = new Set(nodes.filter(({ state }) => state.up === 'down').map(({ state }) => state.id))
   const isOver = moment.at >= plan.endsAt
   const clients = new Set(plan.nodes.filter(({ client }) => client).map(({ id }) => id))
   const { crossUserReads } = findRowIdAnomalies(run.checkInputAt(moment))
   const foreign = new Map(crossUserReads.map(({ read, insert }) => [read.op.id, getNodeName(plan, insert.client)]))
-  return operations
+  return records
     .filter(({ client }) => clients.has(client))
     .map((record) => {
       const row = buildRow(record, durabilities.get(record.op.id), plan, { down, isOver })

@@ -8,7 +8,7 @@ import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import { isUneditedRun } from '#engine/simulator/scenario/user-edits.ts'
 import { tickWhilePlaying } from '#visualizer/player/ui/state/scheduling/playback-ticks.ts'
 import { useWorkspace, usePlayer } from '#visualizer/player/ui/state/usePlayer.ts'
-import { useIsPanelBelowStage } from '#visualizer/player/ui/state/selectors/layout.ts'
+import { useHasTabs, useIsPanelBelowStage } from '#visualizer/player/ui/state/selectors/layout.ts'
 import { startOnboarding } from '#visualizer/lessons/ui/onboarding/onboarding.ts'
 import { toComparisonPage } from './pages/comparison.tsx'
 import { FiguresContext, type Figures, type RunPage } from './run-page.ts'
@@ -92,9 +92,8 @@ function PageView({ page }: { page: RunPage }) {
 
 /** Whether the Node tab is on screen. The rest of the side panel then gives way to the statechart. */
 function useIsInspectingNode(): boolean {
-  const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
-  const isOpenByDefault = useUiStore((ui) => isWide && !ui.isPresenting && !ui.hasProgramEditor && !ui.onboardingStep)
-  const isOpen = useUiStore((ui) => ui.tab === 'node' && (ui.isInspectorOpen || isOpenByDefault))
+  const hasTabs = useHasTabs(useUiStore((ui) => ui.hasProgramEditor || ui.onboardingStep !== null))
+  const isOpen = useUiStore((ui) => ui.tab === 'node') && hasTabs
   return !useIsWhyOpen() && isOpen
 }
 

@@ -63,7 +63,7 @@ export async function loadRunPage(workspace: Workspace): Promise<void> {
 function* requestParts(workspace: Workspace): Generator<Promise<unknown>> {
   const { player, origin } = workspace
   const { plan } = player.run()
-  const { isPresenting } = useUiStore.getState()
+  const { isPresenting, areDetailsOpen } = useUiStore.getState()
   const kind = getPageKind(workspace)
 
   if (needsLectureCode(workspace, isPresenting)) yield import('#teach/ui/lecture/playback/position-sync.ts')
@@ -85,7 +85,10 @@ function* requestParts(workspace: Workspace): Generator<Promise<unknown>> {
     yield loadStateTables(plan.protocol.id)
   }
 
-  if (isPresenting || !matchMedia(WIDE_SCREEN_QUERY).matches) return
+  if (plan.nodes.some(({ client }) => client)) yield import('#visualizer/requests/ui/RequestList.tsx')
+
+  const hasTabs = areDetailsOpen || kind !== 'sandbox'
+  if (!hasTabs || isPresenting || !matchMedia(WIDE_SCREEN_QUERY).matches) return
   yield import('#visualizer/panels/ui/inspector/Inspector.tsx')
   if (kind === 'sandbox') {
     yield import('#visualizer/panels/ui/pseudocode/AlgorithmTab.tsx')

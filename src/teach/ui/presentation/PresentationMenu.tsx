@@ -59,10 +59,9 @@ const appEntries: readonly MenuEntry[] = [
   { title: 'Share', needsRun: true, action: 'share' },
   { title: 'Explore', needsRun: true, action: explore },
   { title: 'Many runs', needsRun: true, action: 'batch' },
-  { title: 'Your work', needsRun: true, action: 'saved' },
   { title: 'All runs', needsRun: true, key: 'R', action: 'runs' },
   {
-    title: 'Side panel',
+    title: 'Details',
     needsRun: true,
     key: 'I',
     action: toggleInspector,

@@ -110,7 +110,7 @@ function* readEvents(timeline: Timeline, start: TraceEvent, horizon: Micros): Ge
 }
 
 /** Returns one note of each kind, or else the arrivals of the messages that lead to the response. */
-function chooseDecisions({ events, response }: Work, { plan, trace }: NarrationContext): readonly TraceEvent[] {
+export function chooseDecisions({ events, response }: Work, { plan, trace }: NarrationContext): readonly TraceEvent[] {
   const from = events[0]?.id ?? Infinity
   const path = response ? listCauses(response, trace).filter(({ id }) => id > from) : []
   const stepsOnPath = new Set(path.map(({ step }) => step))

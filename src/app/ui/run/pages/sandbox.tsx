@@ -10,6 +10,8 @@ import { FeaturedSettings } from '#visualizer/sandbox/ui/controls/FeaturedSettin
 import { SandboxRequestButtons } from '#visualizer/sandbox/ui/controls/SandboxRequestButtons.tsx'
 import { CaptionBand } from '#visualizer/lessons/ui/lesson/caption/CaptionBand.tsx'
 import { LimitsButton } from '#visualizer/sandbox/ui/controls/LimitsButton.tsx'
+import { useShowsLimits } from '#visualizer/sandbox/ui/controls/limits.ts'
+import { useHasTabs } from '#visualizer/player/ui/state/selectors/layout.ts'
 import { TryThis } from '#visualizer/sandbox/ui/controls/TryThis.tsx'
 import { AlgorithmMenu } from '#visualizer/sandbox/ui/controls/AlgorithmMenu.tsx'
 import {
@@ -76,5 +78,7 @@ function Task() {
   const isTall = useMediaQuery(TALL_SCREEN_QUERY)
   const hasDiagram = use(FiguresContext).main !== undefined
   const isSlide = useHasPresentationLayout()
-  return <TryThis isCompact={isSlide || !isWide || (hasDiagram && !isTall)} />
+  const showsLimits = useShowsLimits()
+  const isCrowded = (useHasTabs() || showsLimits) && hasDiagram && !isTall
+  return <TryThis isCompact={isSlide || !isWide || isCrowded} />
 }

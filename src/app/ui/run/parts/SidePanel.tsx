@@ -4,10 +4,17 @@ import { useMediaQuery } from '#visualizer/base/ui/hooks/useMediaQuery.ts'
 import { WIDE_SCREEN_QUERY } from '#visualizer/player/ui/state/actions/inspector.ts'
 import { useHasPresentationLayout } from '#visualizer/player/ui/state/theme.ts'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { useIsDeliveryManual, useIsQueueAboveTabs } from '#visualizer/player/ui/state/selectors/delivery-mode.ts'
+import { useHasTabs } from '#visualizer/player/ui/state/selectors/layout.ts'
+import { RequestsInSidePanel } from '#visualizer/requests/ui/RequestSlots.tsx'
 import { useIsExploring } from '../run-state.ts'
 import { WhySlot } from '#visualizer/lessons/ui/lesson/why/WhySlot.tsx'
 
 const Inspector = lazyComponent(() => import('#visualizer/panels/ui/inspector/Inspector.tsx'), 'Inspector')
+const ManualDeliveryPanel = lazyComponent<'ManualDeliveryPanel', { isAboveTabs?: boolean }>(
+  () => import('#visualizer/panels/ui/manual-delivery/ManualDeliveryPanel.tsx'),
+  'ManualDeliveryPanel',
+)
 const ExplorePanel = lazyComponent(() => import('./Explore.tsx'), 'ExplorePanel')
 const StateGraphFigure = lazyComponent(
   () => import('#visualizer/panels/ui/explore/StateGraphFigure.tsx'),
@@ -23,8 +30,9 @@ interface SidePanelProps {
 
 export function SidePanel({ task, startsClosed = false }: SidePanelProps) {
   const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
-  const isOpenByDefault = useUiStore((ui) => !ui.isPresenting) && isWide && !startsClosed
-  const isOpen = useUiStore((ui) => ui.isInspectorOpen) || isOpenByDefault
+  const hasTabs = useHasTabs(startsClosed)
+  const isManual = useIsDeliveryManual()
+  const hasQueue = useIsQueueAboveTabs() && isManual
   const isExploring = useIsExploring()
   const isBehindExplore = useUiStore((ui) => ui.tab === 'explore') && isExploring
   const isTaskBelow = useHasPresentationLayout() || !isWide
@@ -32,9 +40,11 @@ export function SidePanel({ task, startsClosed = false }: SidePanelProps) {
     <>
       {task && isTaskBelow && <div className="page-task">{task}</div>}
       <aside aria-label="Guarantees and details" className="page-side bg-panel">
-        <WhySlot />
         {isExploring ? <ExplorePanel /> : !isTaskBelow && task}
-        {isOpen && !isBehindExplore && <Inspector />}
+        {!isExploring && <RequestsInSidePanel hasTabs={hasTabs || hasQueue} />}
+        <WhySlot />
+        {hasTabs && !isBehindExplore && <Inspector />}
+        {!hasTabs && !isExploring && hasQueue && <ManualDeliveryPanel isAboveTabs />}
       </aside>
     </>
   )

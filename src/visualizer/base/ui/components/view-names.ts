@@ -20,6 +20,8 @@ export const viewNames = {
   CompareView: 'The comparison panel',
   FixAppliedBanner: 'The view of the corrected run',
   DiagnosticLogView: 'The server logs',
+  RequestList: 'The list of requests',
+  RequestStrip: 'The list of requests',
   Inspector: 'The side panel',
   ExplorePanel: 'Explore',
   StateGraphFigure: 'The state graph',

@@ -44,13 +44,14 @@ function getChangedTable(player: Player): LinkView['table'] {
 }
 
 function getChangedTab(player: Player): LinkView['tab'] {
-  const { tab, isInspectorOpen, isPresenting, isEmbedded } = useUiStore.getState()
+  const { tab, isInspectorOpen, areDetailsOpen, isPresenting, isEmbedded } = useUiStore.getState()
   // A link does not start a search, and the queue opens automatically.
   if (tab === 'explore' || tab === 'queue' || tab === getDefaultTab(player) || isEmbedded) return undefined
   // The Setup tab has the editor of a demo, with the answers to its questions.
   if (tab === 'script' && getUserPausePoints(player.run().plan).length > 0) return undefined
 
-  const isOnScreen = isInspectorOpen || (!isPresenting && matchMedia(WIDE_SCREEN_QUERY).matches)
+  const hasTabs = areDetailsOpen || player.run().plan.scenario.sandbox === undefined
+  const isOnScreen = isInspectorOpen || (hasTabs && !isPresenting && matchMedia(WIDE_SCREEN_QUERY).matches)
   return isOnScreen ? tab : undefined
 }
 
@@ -86,6 +87,7 @@ export function showLinkedView({ player, view }: Workspace): void {
     isTimelineOpen: timeline !== undefined,
     isTimeViewExpanded: timeline?.isExpanded ?? false,
     tab,
+    areDetailsOpen: useUiStore.getState().areDetailsOpen || view.tab !== undefined,
     selection: node ? { kind: 'node', id: node.state.id } : null,
     inspectedNode: node?.state.id,
     pseudocodeNode: tab === 'algorithm' ? node?.state.id : undefined,

@@ -30,6 +30,8 @@ export interface Why {
   readonly player: Player
   /** A scenario that ends without a violation has only steps. */
   readonly result: Result | undefined
+  /** Set if the steps are the way of one request, such as `read x`. */
+  readonly request?: string
   readonly steps: readonly Step[]
   /** Says what the list of a very long run leaves out. */
   readonly remark: string

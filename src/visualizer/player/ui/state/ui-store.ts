@@ -2,6 +2,7 @@ import { create } from 'zustand'
 import { letterShortcutsOffFlag } from '#visualizer/base/ui/browser/letter-shortcuts-flag.ts'
 import type { Micros, NodeId } from '#engine/simulator/protocol.ts'
 import type { UntimedIntervention } from '#visualizer/player/commands/editing.ts'
+import { startsWithDetails } from './details-choice.ts'
 import type { StageClickTarget, FaultTool } from './stage-targets.ts'
 
 export type UiSelection = StageClickTarget | { readonly kind: 'op'; readonly id: string }
@@ -124,6 +125,8 @@ interface UiState extends Appearance {
   readonly isEmbedded: boolean
   /** Whether the inspector is open in presentation mode, where it is hidden by default. */
   readonly isInspectorOpen: boolean
+  /** Whether a sandbox shows the inspector on a wide screen. Other pages always do. */
+  readonly areDetailsOpen: boolean
   /** Whether a program editor is next to the stage. The inspector is then hidden by default. */
   readonly hasProgramEditor: boolean
   /** How much of the page a first-time visitor sees: only the stage, the tools too, or everything (`null`). */
@@ -177,6 +180,7 @@ export const useUiStore = create<UiState>()((set) => ({
   isPresenting: false,
   isEmbedded: false,
   isInspectorOpen: false,
+  areDetailsOpen: startsWithDetails(),
   hasProgramEditor: false,
   onboardingStep: null,
   letterKeys: letterShortcutsOffFlag.read() === null,

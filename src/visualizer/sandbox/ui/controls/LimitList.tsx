@@ -42,7 +42,7 @@ export function LimitList({ sandbox, isCompact }: TaskListProps) {
           <Prose text={sandbox.limits} />
         </p>
       ) : (
-        <TaskRows noun="limit" tasks={limits} onChoose={setCurrent} {...{ answers, current, isCompact }}>
+        <TaskRows noun="limit" tasks={limits} onChoose={setCurrent} showsOne={isCompact} {...{ answers, current }}>
           {(limit, index) => (index === current ? <ChosenLimit {...{ sandbox, limit }} /> : <b>{limit.title}</b>)}
         </TaskRows>
       )}

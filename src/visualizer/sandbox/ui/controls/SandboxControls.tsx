@@ -8,7 +8,13 @@ import { MenuButton, type MenuProps } from '#visualizer/base/ui/components/MenuB
 import { useMediaQuery } from '#visualizer/base/ui/hooks/useMediaQuery.ts'
 import { useStableCallback } from '#visualizer/base/ui/hooks/useStableCallback.ts'
 import { ResetButton } from '#visualizer/gestures/ui/tools/UndoButtons.tsx'
-import { openInspector, WIDE_SCREEN_QUERY, closeInspector } from '#visualizer/player/ui/state/actions/inspector.ts'
+import { useHasTabs } from '#visualizer/player/ui/state/selectors/layout.ts'
+import {
+  chooseDetails,
+  openInspector,
+  WIDE_SCREEN_QUERY,
+  closeInspector,
+} from '#visualizer/player/ui/state/actions/inspector.ts'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import { useOffers, usePlayerSelector, useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
 import { useAlgorithm, useClusterChoices, type ClusterChoices } from './useAlgorithmSandbox.ts'
@@ -27,29 +33,40 @@ export function SandboxSubtitle() {
   )
 }
 
-/** The title bar's controls for a sandbox: the cluster, or on a narrow screen the button for the pseudocode. */
+/** The title bar's controls for a sandbox: the cluster, if there is room, and the button for the tabs. */
 export function SandboxControls() {
   const sandbox = useClusterChoices()
-  return sandbox && <Controls sandbox={sandbox} />
+  return (
+    <>
+      {sandbox && <ClusterButton sandbox={sandbox} />}
+      <DetailsButton />
+    </>
+  )
 }
 
-function Controls({ sandbox }: { sandbox: ClusterChoices }) {
+function DetailsButton() {
+  const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
+  const isBehindExplore = useUiStore((ui) => isWide && ui.tab === 'explore')
+  const isOpen = useHasTabs() && !isBehindExplore
+  const toggle = () => {
+    if (isWide) chooseDetails(!isOpen)
+    else if (isOpen) closeInspector()
+    else openInspector('algorithm')
+  }
+  return (
+    <Button className="text-14 max-laptop:px-1! laptop:min-w-16" aria-expanded={isOpen} onClick={toggle}>
+      Details
+    </Button>
+  )
+}
+
+function ClusterButton({ sandbox }: { sandbox: ClusterChoices }) {
   const { serverCount, formatSize, restart } = useSandboxActions(sandbox)
   const unjoined = usePlayerSelector((player) => countUnjoinedServers(player.run().plan, player.world()))
-  const isPanelOpen = useUiStore((ui) => ui.isInspectorOpen)
   const sizeLabel =
     unjoined > 0 ? `${serverCount - unjoined} of ${serverCount} servers joined` : formatSize(serverCount)
   useStepLimitNotice(restart)
-  if (!useMediaQuery(WIDE_SCREEN_QUERY))
-    return (
-      <Button
-        className="px-1! text-14"
-        aria-expanded={isPanelOpen}
-        onClick={() => (isPanelOpen ? closeInspector() : openInspector('algorithm'))}
-      >
-        Algorithm
-      </Button>
-    )
+  if (!useMediaQuery(WIDE_SCREEN_QUERY)) return null
 
   const hasChoice = sandbox.sizes.length > 1 || sandbox.topologies
   if (!hasChoice || sandbox.sizeLabel) return null

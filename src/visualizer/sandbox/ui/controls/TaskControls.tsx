@@ -9,6 +9,7 @@ import { applyUserInterventions } from '#visualizer/player/ui/state/actions/inte
 import { usePlayer, usePlayerSelector, usePlayerState } from '#visualizer/player/ui/state/usePlayer.ts'
 import { describeIntervention } from '#visualizer/scene/text/intervention-labels.ts'
 import { useShowsLimits } from './limits.ts'
+import { openDetailsForTask } from './task-details.ts'
 import { describeTaskStatus, getTaskStatus } from './task-status.ts'
 import { useTaskForecast } from './useTaskForecast.ts'
 import { updateOpenRun } from '#visualizer/player/ui/state/open-run.ts'
@@ -28,7 +29,8 @@ export function TaskControls({ sandbox, task, isDone }: TaskControlsProps) {
   const isPlaying = usePlayerState().status === 'playing'
   const status = usePlayerSelector(() => getTaskStatus(player, sandbox, task))
   const forecast = useTaskForecast(sandbox, task, !isDone && status?.phase === 'waiting')
-  useLimitPacing(useShowsLimits() && typeof forecast === 'number' ? forecast : undefined, status?.lastActionAt)
+  const showsLimits = useShowsLimits()
+  useLimitPacing(showsLimits && typeof forecast === 'number' ? forecast : undefined, status?.lastActionAt)
 
   // The first task of an unchanged sandbox usually has nothing to set up.
   const [isFreshStart] = useState(() => task === sandbox.tasks[0] && isUneditedRun(player.run().plan))
@@ -40,6 +42,7 @@ export function TaskControls({ sandbox, task, isDone }: TaskControlsProps) {
   }
   const setUp = async (event: MouseEvent) => {
     focusTaskRow(event)
+    if (!showsLimits) openDetailsForTask(task)
     const { left, bottom } = event.currentTarget.getBoundingClientRect()
     await (await import('./task-actions.ts')).setUpTask(player, sandbox, task, { x: left, y: bottom })
   }

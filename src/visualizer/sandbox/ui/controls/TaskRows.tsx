@@ -19,13 +19,13 @@ interface TaskRowsProps<Task> {
   readonly current: number
   readonly onChoose: (index: number) => void
   /** Shows only the chosen task, and a button for the next one. */
-  readonly isCompact: boolean
+  readonly showsOne: boolean
   readonly children: (task: Task, index: number) => ReactNode
 }
 
 /** A numbered list of tasks with their ticks. One of them is chosen. */
 export function TaskRows<Task extends SandboxTask>(props: TaskRowsProps<Task>) {
-  const { noun, tasks, answers, current, onChoose, isCompact, children } = props
+  const { noun, tasks, answers, current, onChoose, showsOne, children } = props
   const doneCount = answers.filter((answer) => answer !== undefined).length
 
   const chosen = tasks[current]
@@ -40,7 +40,7 @@ export function TaskRows<Task extends SandboxTask>(props: TaskRowsProps<Task>) {
         {tasks.map((task, index) => {
           const isDone = answers[index] !== undefined
           const isCurrent = index === current
-          if (isCompact && !isCurrent) return null
+          if (showsOne && !isCurrent) return null
           return (
             <li key={task.text} tabIndex={-1} aria-current={isCurrent && 'step'} data-done={isDone}>
               <span className="task-mark">
@@ -63,7 +63,7 @@ export function TaskRows<Task extends SandboxTask>(props: TaskRowsProps<Task>) {
           )
         })}
       </ol>
-      {isCompact && tasks.length > 1 && (
+      {showsOne && tasks.length > 1 && (
         <button
           type="button"
           className="task-next"

@@ -8,6 +8,7 @@ import { recordStepDone } from '#visualizer/lessons/ui/finished-steps.ts'
 import { usePausePointDrafts } from '#visualizer/lessons/ui/pause-points/store.ts'
 import { LIMITS_TITLE, openLimits, useShowsLimits } from './limits.ts'
 import { TaskControls } from './TaskControls.tsx'
+import { openDetailsForTask } from './task-details.ts'
 import { TaskRows, type TaskListProps } from './TaskRows.tsx'
 import { useAlgorithmSandbox, useIsOutageSandbox, useSandboxKey } from './useAlgorithmSandbox.ts'
 import { useAnswers } from './useAnswers.ts'
@@ -17,7 +18,7 @@ import { PageExtrasContext } from '#visualizer/player/ui/state/page-extras.ts'
 
 const LimitList = lazyComponent<'LimitList', TaskListProps>(() => import('./LimitList.tsx'), 'LimitList')
 
-/** A sandbox's three tasks, or its limits in their place. The compact form, for a phone or a slide, shows one at a time. */
+/** One of a sandbox's tasks, or its limits in that place. The compact form is a strip, for a phone or a slide. */
 export function TryThis({ isCompact }: { isCompact: boolean }) {
   const key = useSandboxKey()
   const sandbox = useAlgorithmSandbox()
@@ -52,11 +53,12 @@ function TaskList({ sandbox, isCompact }: TaskListProps) {
   const firstOpen = answers.indexOf(undefined)
   const { player, linkedTask: first = Math.max(0, firstOpen) } = useWorkspace()
 
-  const [choice, setChoice] = useState({ index: first, wasDone: answers[first] !== undefined })
-  const onChoose = (index: number) => setChoice({ index, wasDone: answers[index] !== undefined })
-  // The list moves on when the chosen task is done. The compact form stays, so that the answer can be read.
-  const movesOn = !isCompact && !choice.wasDone && answers[choice.index] !== undefined
-  const current = movesOn ? firstOpen : choice.index
+  // A task stays when it is done, so that its answer can be read.
+  const [current, setCurrent] = useState(first)
+  const onChoose = (index: number) => {
+    setCurrent(index)
+    openDetailsForTask(tasks[index])
+  }
 
   // An outage's tasks are not the course's step.
   const isDone = !useIsOutageSandbox() && firstOpen < 0
@@ -65,25 +67,22 @@ function TaskList({ sandbox, isCompact }: TaskListProps) {
   }, [isDone, slug])
 
   return (
-    <section aria-label="Try this" className="try-this" data-compact={isCompact || undefined}>
+    <section aria-label="Try this" className="try-this one-task" data-compact={isCompact || undefined}>
       <div className="task-header">
         <h2>Try this</h2>
         <button type="button" className="task-link" onClick={() => openLimits(player)}>
           {LIMITS_TITLE}
         </button>
       </div>
-      <TaskRows noun="task" {...{ tasks, answers, current, onChoose, isCompact }}>
+      <TaskRows noun="task" {...{ tasks, answers, current, onChoose }} showsOne>
         {(task, index) => {
           const answer = answers[index]
-          const isCurrent = index === current
-          // A task that the user has chosen again shows what to do instead of its answer.
-          const text = answer && (isCompact || !isCurrent) ? answer : task.text
           return (
             <>
               <p>
-                <Prose text={text} />
+                <Prose text={answer || task.text} />
               </p>
-              {isCurrent && <TaskControls sandbox={sandbox} task={task} isDone={answer !== undefined} />}
+              <TaskControls sandbox={sandbox} task={task} isDone={answer !== undefined} />
             </>
           )
         }}

@@ -24,6 +24,8 @@ import { getClientRequestActions, getAdminActions, getServerRequestActions } fro
 
 /** A menu starts with at most this many of a node's own requests. */
 const MAX_MAIN_REQUESTS = 3
+/** A server's menu starts with this many of the requests that a client can send to it. */
+const MAX_SERVER_REQUESTS = 2
 
 export function getNodeMenuActions(
   node: NodeId,
@@ -42,7 +44,7 @@ export function getNodeMenuActions(
     ...lifecycleActions(view, hasDisk),
     ...crashWhileSendingActions(view, world, plan),
     ...operations.map((action, i) => mainIf(action.isNodeOperation === true && i < MAX_MAIN_REQUESTS, action)),
-    ...getServerRequestActions(node, world, plan),
+    ...getServerRequestActions(node, world, plan).map((action, i) => mainIf(i < MAX_SERVER_REQUESTS, action)),
     ...getNodeNetworkActions(node, world, plan),
     slowDownAction(view),
     ...clockActions(view, plan, usesClock),
@@ -149,18 +151,19 @@ function crashWhileSendingActions(
   return [{ ...createMenuAction({ do: 'crash', node, reaching }, label, hint), id: 'crashWhileSending', form: [field] }]
 }
 
-const timerActions = (
-  node: NodeId,
-  { state, timers }: NodeSnapshot,
-  plan: RunPlan,
-): readonly InterventionMenuAction[] =>
-  state.up !== 'up'
-    ? []
-    : timers.map(({ name }) => ({
-        id: `timeout-${name}`,
-        label: `Fire the ${getIdLabel(plan.protocol, 'timers', name)} timer now`,
-        intervention: { do: 'timeout', node, timer: name },
-      }))
+function timerActions(node: NodeId, { state, timers }: NodeSnapshot, plan: RunPlan): readonly InterventionMenuAction[] {
+  if (state.up !== 'up') return []
+
+  // The ring around a server that is not the leader shows its timeout.
+  const role = plan.protocol.view(state)
+  const timeout = role.kind === 'leader' ? undefined : role.timer
+  return timers.map(({ name }) => {
+    const timer = `the ${getIdLabel(plan.protocol, 'timers', name)} timer`
+    const action = { id: `timeout-${name}`, intervention: { do: 'timeout', node, timer: name } } as const
+    if (name !== timeout) return { ...action, label: `Fire ${timer} now` }
+    return { ...action, label: 'Time out now', hint: `Fires ${timer}.`, icon: commands.skew.icon, group: 'main' }
+  })
+}
 
 function slowDownAction({ state, slowUs }: NodeSnapshot): InterventionMenuAction {
   const delayMs = slowUs > 0 ? microsToMs(slowUs) : 50

@@ -29,7 +29,8 @@ export function getServerRequestActions(
   const clientField = clients.length > 1 ? [buildNodeField('client', 'Client', clients, plan)] : []
   return getOperations('client', world, plan).map((operation) => {
     const form = [...clientField, ...buildOperationFields(operation, world, plan, server)]
-    return buildAction(operation, { do: 'op', client: first, op: operation.op, to: server }, form)
+    const here = { ...operation, label: `${operation.label} here` }
+    return buildAction(here, { do: 'op', client: first, op: operation.op, to: server }, form)
   })
 }
 

@@ -28,10 +28,10 @@ export function WhyPanel({ why }: { why: Why }) {
   useEffect(() => title.current?.focus({ preventScroll: true }), [])
 
   return (
-    <section aria-label="Why?" className="why">
+    <section aria-label={why.request === undefined ? 'Why?' : `Steps of ${why.request}`} className="why">
       <div className="why-header">
         <h2 ref={title} tabIndex={-1}>
-          Why? {result && <small>{describeSubject(result, player)}</small>}
+          {why.request ?? 'Why?'} {result && <small>{describeSubject(result, player)}</small>}
         </h2>
         <CopyStepsButton getText={() => formatWhy(why)} />
         <Button variant="link" onClick={() => closeWhy(why)}>
@@ -82,6 +82,12 @@ function listRemarks({ player, result, steps }: Why): readonly string[] {
 function formatWhy(why: Why): string {
   const { player, result, steps, remark, omitted } = why
   const headline = result && (getResultName(result, player) ? result.text : result.sentence)
-  const paragraphs = [headline, remark, formatSteps(steps).join('\n'), omitted, listRemarks(why).join(' ')]
+  const paragraphs = [
+    headline ?? why.request,
+    remark,
+    formatSteps(steps).join('\n'),
+    omitted,
+    listRemarks(why).join(' '),
+  ]
   return paragraphs.filter(Boolean).join('\n\n')
 }

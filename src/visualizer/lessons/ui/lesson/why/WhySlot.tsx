@@ -16,7 +16,7 @@ export function WhySlot() {
   const isOfRun = why !== undefined && hasSameEvents(getShownRunEntry(why.origin).run.plan, player.run().plan)
   useEffect(() => (why && !isOfRun ? dismissWhy(player) : undefined), [player, why, isOfRun])
 
-  const inspectorKey = useUiStore((ui) => JSON.stringify([ui.tab, ui.isInspectorOpen]))
+  const inspectorKey = useUiStore((ui) => JSON.stringify([ui.tab, ui.isInspectorOpen, ui.areDetailsOpen]))
   // Show state makes a new selection, even if the Node tab behind Why? already has that node.
   const nodeTabSelection = useUiStore((ui) => ui.tab === 'node' && ui.selection)
   useEffect(() => () => dismissWhy(player), [player, inspectorKey, nodeTabSelection])

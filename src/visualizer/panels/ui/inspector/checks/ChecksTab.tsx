@@ -7,7 +7,7 @@ import { CounterfactualTable } from './CounterfactualTable.tsx'
 import { EditEffects } from './EditEffects.tsx'
 import { RecentEventList } from './SeekableEventList.tsx'
 import { GuaranteeStatusList } from './GuaranteeStatusList.tsx'
-import { ClientResponseList } from './ClientResponseList.tsx'
+import { RequestsInTab } from '#visualizer/requests/ui/RequestSlots.tsx'
 import { AnswerSummary } from './AnswerSummary.tsx'
 import { ReplicaWrites } from './ReplicaWrites.tsx'
 import { RelatedRecordings } from '#visualizer/panels/ui/recording/RecordingLinks.tsx'
@@ -25,7 +25,7 @@ export function ChecksTab() {
       <CounterfactualTable />
       <EditEffects />
       <AnswerSummary />
-      <ClientResponseList />
+      <RequestsInTab />
       <ReplicaWrites />
       <GuaranteeStatusList />
       <RelatedRecordings />

@@ -3,9 +3,12 @@ import { createPlayer, type Player } from '#visualizer/player/player.ts'
 import { openPresetScenario } from '#visualizer/player/ui/state/workspace.ts'
 import { runDefaultScenario } from '#visualizer/captions/testing/default-run.ts'
 import { getWritesByReplica } from './write-groups.ts'
-import { getVisibleRequestRows } from './request-rows.ts'
+import { getListView } from '#visualizer/requests/ui/view.ts'
 
-const rowsOf = (player: Player) => getVisibleRequestRows(player).map(({ request, outcome }) => `${request} ${outcome}`)
+const rowsOf = (player: Player) =>
+  getListView(player, { is: 'history', count: Infinity }, undefined).rows.map(
+    ({ label, outcome }) => `${label}: ${outcome}`,
+  )
 
 const advance = (player: Player, ms: number, onTick: () => void): void => {
   for (let elapsed = 0; elapsed < ms; elapsed += 20) {
@@ -19,7 +22,7 @@ test('rows that are visible at a question stay visible after it is answered', ()
   player.play()
   advance(player, 400, () => {})
   expect(player.getState().status).toBe('asking')
-  expect(rowsOf(player)).toEqual(['x = 1 acknowledged', 'x = 2 waiting'])
+  expect(rowsOf(player)).toEqual(['write x = 1: OK', 'write x = 2: waiting'])
   player.answer('skip')
   advance(player, 2000, () => expect(rowsOf(player)).toHaveLength(2))
 })
@@ -51,4 +54,5 @@ test('F2: shows where writes are stored during the question, but not that they a
   }
   expect(['S1', 'S2', 'S3'].map(writesOf)).toEqual([5, 3, 3])
   expect(spans.map(({ status }) => status)).not.toContain('atRisk')
+  expect(rowsOf(player).join()).not.toMatch(/risk|lost/)
 })

@@ -2,15 +2,14 @@ import { getDurabilityStatus, type DurabilityStatus } from '#engine/lib/durabili
 import { countWithNoun } from '#engine/lib/format-text.ts'
 import type { WriteDurability } from '#engine/checkers/durability/write-durability.ts'
 import type { RunPlan } from '#engine/simulator/plan.ts'
-import type { NodeState } from '#engine/simulator/protocol.ts'
+import { msToMicros, type Micros, type NodeState } from '#engine/simulator/protocol.ts'
 import type { Player } from '#visualizer/player/player.ts'
 import { getSpoilerHiddenNodes } from '#visualizer/player/spoilers.ts'
 import type { CollectionVisual, CollectionItemStatus } from '#engine/simulator/protocol/visuals.ts'
 import { getNodeName } from '#visualizer/scene/text/format.ts'
 import { getCachedNodeVisuals, getCachedNodeCollections } from '#visualizer/scene/protocol-view-cache.ts'
 import { formatRequest } from '#visualizer/scene/text/requests.ts'
-import { formatRequestRange } from './request-groups.ts'
-import { isRequestTooNewToShow } from './request-rows.ts'
+import { formatRequestRange } from '#visualizer/captions/request-range.ts'
 import { isPausedAtQuestion } from '#visualizer/player/ui/state/selectors/open-question.ts'
 
 /** Consecutive writes that are stored on the same servers, in the same state on each. */
@@ -137,4 +136,18 @@ const MAX_LABEL_LENGTH = 16
 function formatSpan(texts: readonly string[]): string {
   const text = formatRequestRange(texts)
   return text.length > MAX_LABEL_LENGTH && texts.length > 1 ? countWithNoun(texts.length, 'write') : text
+}
+
+/** How long a new request stays hidden, in playback time rather than simulated time. */
+const DEBOUNCE_SECONDS = 0.25
+
+/**
+ * Returns true if playback is running and a request is so new that showing it in a list could flicker. A request that
+ * was already made when playback began never counts as new.
+ */
+function isRequestTooNewToShow(calledAt: Micros, player: Player): boolean {
+  const { status, at: now } = player.getState()
+  const isNew =
+    calledAt > player.playback().start.at && now - calledAt < msToMicros(player.run().plan.pace * DEBOUNCE_SECONDS)
+  return status === 'playing' && isNew
 }

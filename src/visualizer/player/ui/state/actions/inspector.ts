@@ -1,6 +1,7 @@
 import type { NodeId } from '#engine/simulator/protocol.ts'
 import type { OperationRecord } from '#engine/simulator/world.ts'
 import type { Player } from '#visualizer/player/player.ts'
+import { detailsChoice } from '../details-choice.ts'
 import { useUiStore, type InspectorTab } from '../ui-store.ts'
 import type { ReadableVerdict } from '#visualizer/captions/verdict-summary.ts'
 import { matchesPage } from '#visualizer/base/ui/browser/page-scale.ts'
@@ -31,8 +32,10 @@ export const getDefaultTab = (player: Player): InspectorTab =>
   player.run().plan.scenario.sandbox === undefined ? 'evidence' : 'algorithm'
 
 export function openInspector(tab: InspectorTab): void {
-  useUiStore.setState(({ isInspectorOpen, hasProgramEditor }) => ({
+  useUiStore.setState(({ isInspectorOpen, areDetailsOpen, hasProgramEditor }) => ({
     tab,
+    // Explore shows without the tabs.
+    areDetailsOpen: areDetailsOpen || tab !== 'explore',
     onboardingStep: null,
     isInspectorOpen: isInspectorOpen || hasProgramEditor || !matchesPage(WIDE_SCREEN_QUERY),
   }))
@@ -41,6 +44,15 @@ export function openInspector(tab: InspectorTab): void {
 /** Closes the side panel where it can be closed. A wide screen goes on showing it, on `tab` if one is given. */
 export const closeInspector = (tab?: InspectorTab): void =>
   useUiStore.setState((ui) => ({ isInspectorOpen: false, tab: tab ?? ui.tab }))
+
+/** Opens or closes a sandbox's tabs on a wide screen, and remembers that for the next visit. */
+export function chooseDetails(areDetailsOpen: boolean): void {
+  detailsChoice.write(areDetailsOpen ? 'open' : 'closed')
+  useUiStore.setState(({ tab, exploring }) => {
+    const behindExplore = tab === 'explore' && exploring ? exploring.previousTab : tab
+    return { areDetailsOpen, isInspectorOpen: false, tab: exploring && !areDetailsOpen ? 'explore' : behindExplore }
+  })
+}
 
 export const toggleInspector = (): void =>
   useUiStore.setState(({ isInspectorOpen }) => ({ isInspectorOpen: !isInspectorOpen }))

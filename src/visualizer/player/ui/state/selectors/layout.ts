@@ -1,5 +1,6 @@
 import { useHasPresentationLayout } from '../theme.ts'
 import { useMediaQuery } from '#visualizer/base/ui/hooks/useMediaQuery.ts'
+import { WIDE_SCREEN_QUERY } from '../actions/inspector.ts'
 import { useUiStore } from '../ui-store.ts'
 import { usePlayerSelector, useSandboxSlug, useWorkspace } from '../usePlayer.ts'
 import { isBuildingExecution } from './execution.ts'
@@ -21,6 +22,14 @@ const SLIDE_MIN_FONT_PX = 20
 export const useMinFontPx = (): number | undefined => (useHasPresentationLayout() ? SLIDE_MIN_FONT_PX : undefined)
 
 export const useIsBuildingExecution = (): boolean => isBuildingExecution(useWorkspace())
+
+/** Whether the side panel has its tabs. `startsClosed` hides them until the user asks, as a narrow screen does. */
+export function useHasTabs(startsClosed = false): boolean {
+  const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
+  const isSandbox = useSandboxSlug() !== undefined
+  const isOpenByDefault = useUiStore((ui) => !ui.isPresenting && (ui.areDetailsOpen || !isSandbox))
+  return useUiStore((ui) => ui.isInspectorOpen) || (isOpenByDefault && isWide && !startsClosed)
+}
 
 /** Whether the side panel is open below the figure, without covering it: in a sandbox or an execution, on an upright phone or tablet. */
 export function useIsPanelBelowStage(): boolean {

@@ -1,0 +1,78 @@
+/** Compares a request's outcome with the one that it had before a change of the past. */
+import type { DurabilityByWrite } from '#engine/checkers/durability/write-durability.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
+import type { Run } from '#engine/run/run.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
+import type { RunMoment } from '#engine/simulator/timeline.ts'
+import type { OperationRecord } from '#engine/simulator/world.ts'
+import type { RunListEntry } from '#visualizer/player/run-list.ts'
+import { formatTime } from '#visualizer/scene/text/format.ts'
+import { listJudgedRequests, type JudgedRequest, type RequestStatus } from './statuses.ts'
+import { formatOutcome, getShownValue } from './wording.ts'
+
+interface TimedRequest extends JudgedRequest {
+  /** A time by which it had its status. */
+  readonly since: Micros
+}
+
+/** Returns a function that gives a request's former outcome, if that was different. */
+export function createFormerOutcomeFinder(former: RunListEntry, run: Run, moment: RunMoment) {
+  const formerRequests = readFormerRequests(former)
+  const durabilities = run.writeStatusesAt(moment)
+  const watchedUntil = former.frontier.at
+
+  return (request: JudgedRequest): string | undefined => {
+    const before = formerRequests.get(request.record.op.id)
+    if (!before || !isSameRequest(before.record, request.record)) return undefined
+    if (haveSameOutcome(before, request, run.plan)) return undefined
+
+    if (before.status === 'waiting') {
+      const hadEnded = request.status !== 'waiting' && (request.record.returnedAt ?? Infinity) <= watchedUntil
+      return hadEnded ? `still waiting at ${formatTime(watchedUntil, former.run.plan)}` : undefined
+    }
+
+    // A response is final. But a write with an OK may still be lost, so a loss is compared at the same time.
+    if (isLost(request) && toResponse(before.status) === 'ok')
+      return addTime(request, moment, durabilities).since <= watchedUntil ? 'OK' : undefined
+    const mayFollow = request.status === 'waiting' || (isLost(before) && toResponse(request.status) === 'ok')
+    if (mayFollow && moment.at < before.since) return undefined
+
+    return formatOutcome({ ...before, status: toResponse(before.status) }, former.run.plan)
+  }
+}
+
+/** Reads the run only once, as far as the user has watched it. It may be compacted afterwards. */
+const readFormerRequests = memoizeWeak(({ run, frontier }: RunListEntry): ReadonlyMap<string, TimedRequest> => {
+  run.timeline.advanceTo(frontier.at)
+  const durabilities = run.writeStatusesAt(frontier)
+  return new Map(
+    listJudgedRequests(run, frontier).map((request) => [
+      request.record.op.id,
+      addTime(request, frontier, durabilities),
+    ]),
+  )
+})
+
+function addTime(request: JudgedRequest, moment: RunMoment, durabilities: DurabilityByWrite): TimedRequest {
+  const { op, late, returnedAt } = request.record
+  const since = isLost(request) ? durabilities.get(op.id)?.discardedAt : (late?.at ?? returnedAt)
+  return { ...request, since: since ?? moment.at }
+}
+
+const isLost = ({ status }: JudgedRequest): boolean => status === 'lost'
+
+/** A risk comes and goes, so it is not compared. */
+const toResponse = (status: RequestStatus): RequestStatus => (status === 'atRisk' ? 'ok' : status)
+
+/** The ids are equal, so the client and the time are. A key that the server has chosen is a part of the outcome. */
+function isSameRequest(a: OperationRecord, b: OperationRecord): boolean {
+  const hasSameKey = a.op.key === b.op.key || a.isKeyChosen === true || b.isKeyChosen === true
+  return hasSameKey && a.op.op === b.op.op && isSameJsonValue(a.op.value, b.op.value)
+}
+
+function haveSameOutcome(a: JudgedRequest, b: JudgedRequest, plan: RunPlan): boolean {
+  if (toResponse(a.status) !== toResponse(b.status)) return false
+  return isSameJsonValue(getShownValue(a, plan), getShownValue(b, plan))
+}

@@ -1,0 +1,91 @@
+/** The texts of the rows that are on screen. */
+import { countWithNoun } from '#engine/lib/format-text.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import { getOperationTableRows, type OperationTableRow } from '#visualizer/captions/operation-rows.ts'
+import { formatRequestRange } from '#visualizer/captions/request-range.ts'
+import { getNodeName } from '#visualizer/scene/text/format.ts'
+import { formatShortRequest } from '#visualizer/scene/text/requests.ts'
+import { isHarmed, isUnsafe, type ListedRequest, type ListSource, type RequestGroup } from './list.ts'
+import { getSemantics } from './statuses.ts'
+import { describeMissedRequest, formatCounts, formatLoadLabel, formatOutcome, formatRequestLabel } from './wording.ts'
+
+export interface RequestRow {
+  readonly key: string
+  /** The request that a click follows. In a group, it is the latest one that was harmed, or else the latest. */
+  readonly op: string
+  readonly client: string
+  readonly label: string
+  readonly outcome: string
+  readonly tone: 'good' | 'plain' | 'warning' | 'unsafe'
+  /** Says more about the outcome, or is empty. */
+  readonly note: string
+  /** The outcome before the user's change of the past. */
+  readonly before: string | undefined
+  readonly isAdded: boolean
+}
+
+export function toRows(groups: readonly RequestGroup[], source: ListSource): readonly RequestRow[] {
+  const { run, moment, hidesVerdicts } = source
+  const records = groups.map((group) => chooseExample(group).record)
+  const details = hidesVerdicts ? [] : getOperationTableRows(run, moment, records)
+
+  return groups.map((group, index) =>
+    group.length > 1 ? toGroupRow(group, run.plan) : toSingleRow(group[0], details[index], run.plan),
+  )
+}
+
+const chooseExample = (group: RequestGroup): ListedRequest =>
+  group.findLast(isUnsafe) ?? group.findLast(isHarmed) ?? group.at(-1) ?? group[0]
+
+function toSingleRow(request: ListedRequest, details: OperationTableRow | undefined, plan: RunPlan): RequestRow {
+  const { record, origin, before } = request
+  return {
+    key: record.op.id,
+    op: record.op.id,
+    client: getNodeName(plan, record.client),
+    label: formatRequestLabel(record, plan),
+    // The details know the kind of risk, and whose row a read has returned.
+    outcome: details?.risk ? details.outcomeText : formatOutcome(request, plan),
+    tone: details?.risk === 'foreign' ? 'unsafe' : getTone([request]),
+    note: getNote(request, details?.detail ?? '', plan),
+    before,
+    isAdded: origin === 'added',
+  }
+}
+
+function getNote({ record, status, missed, isNamed }: ListedRequest, detail: string, plan: RunPlan): string {
+  if (missed) return describeMissedRequest(missed, plan)
+
+  const needsDetail = status === 'lost' || status === 'atRisk' || status === 'noResponse' || status === 'late'
+  const hasSteps = status === 'ok' && getSemantics(record, plan) === 'txn'
+  if (detail && (needsDetail || hasSteps)) return detail
+
+  const { responder, op } = record
+  if (responder !== undefined && op.to !== undefined) return `answered by ${getNodeName(plan, responder)}`
+  return isNamed ? 'part of a violation' : ''
+}
+
+function toGroupRow(group: RequestGroup, plan: RunPlan): RequestRow {
+  const [first] = group
+  const changed = group.filter(({ before }) => before !== undefined).length
+  const listTexts = () => group.map(({ record }) => formatShortRequest(record.op, plan))
+
+  return {
+    key: first.record.op.id,
+    op: chooseExample(group).record.op.id,
+    client: getNodeName(plan, first.record.client),
+    label: first.isNamed ? formatRequestRange(listTexts()) : formatLoadLabel(group, first.record, plan),
+    outcome: formatCounts(group),
+    tone: getTone(group),
+    note: first.isNamed && !isUnsafe(first) ? 'part of a violation' : '',
+    before: changed > 0 ? countWithNoun(changed, 'other outcome') : undefined,
+    isAdded: false,
+  }
+}
+
+function getTone(requests: readonly ListedRequest[]): RequestRow['tone'] {
+  if (requests.some(isUnsafe)) return 'unsafe'
+  if (requests.some((request) => isHarmed(request) || request.status === 'atRisk')) return 'warning'
+  // A response that a violation names is not shown as a success.
+  return requests.some(({ status, isNamed }) => status === 'ok' && !isNamed) ? 'good' : 'plain'
+}

@@ -1,0 +1,112 @@
+import { useLayoutEffect, useRef, useState } from 'react'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { useOpenRun, usePlayer, usePlayerSelector, useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
+import type { RequestRow } from '../rows.ts'
+import { compareWithFormerRun, followRequest, leaveRequest } from './actions.ts'
+import { getListView, getStripView, type ListExtent, type RequestListView } from './view.ts'
+import './requests.css'
+
+/** The history grows by this many rows with each click. */
+const PAGE_ROWS = 100
+
+/** The clients' latest requests with their outcomes. It opens to the whole history. */
+export function RequestList({ rowCount }: { rowCount: number }) {
+  const [historyCount, setHistoryCount] = useState<number>()
+  const extent: ListExtent = { is: historyCount ? 'history' : 'latest', count: historyCount ?? rowCount }
+  const selectedOp = useUiStore(({ selection }) => (selection?.kind === 'op' ? selection.id : undefined))
+  const view = usePlayerSelector((player) => getListView(player, extent, selectedOp))
+  const { title, rows, total } = view
+  const hasMore = rows.length < total
+
+  // The newest row is the last, so a list that is too long for its place shows its end.
+  const scroller = useRef<HTMLDivElement>(null)
+  const outcomes = historyCount ? '' : rows.map(({ key, tone, before }) => `${key} ${tone} ${before}`).join()
+  useLayoutEffect(() => scroller.current?.scrollTo({ top: scroller.current.scrollHeight }), [outcomes])
+
+  return (
+    <section aria-label={title} className="requests">
+      <div className="requests-header">
+        <h2>{title}</h2>
+        <CompareButton rows={rows} />
+        {historyCount ? (
+          <LinkButton text="Show latest" onClick={() => setHistoryCount(undefined)} />
+        ) : (
+          hasMore && <LinkButton text={`Show all ${total}`} onClick={() => setHistoryCount(PAGE_ROWS)} />
+        )}
+      </div>
+      <div ref={scroller} className="requests-body">
+        {historyCount && hasMore && (
+          <LinkButton text="Show earlier requests" onClick={() => setHistoryCount(historyCount + PAGE_ROWS)} />
+        )}
+        {total === 0 ? <p className="text-muted">None yet.</p> : <Rows view={view} />}
+      </div>
+    </section>
+  )
+}
+
+/** The few rows that matter, in one line below the figure. */
+export function RequestStrip({ rowCount }: { rowCount: number }) {
+  const view = usePlayerSelector((player) => getStripView(player, rowCount))
+  if (view.rows.length === 0) return null
+
+  return (
+    <section aria-label={view.title} className="request-strip">
+      <Rows view={view} />
+      <CompareButton rows={view.rows} />
+    </section>
+  )
+}
+
+const LinkButton = ({ text, onClick }: { text: string; onClick: () => void }) => (
+  <button type="button" className="requests-link" onClick={onClick}>
+    {text}
+  </button>
+)
+
+function CompareButton({ rows }: { rows: readonly RequestRow[] }) {
+  const workspace = useWorkspace()
+  const hasChanged = rows.some(({ before }) => before !== undefined)
+  return hasChanged && <LinkButton text="Compare" onClick={() => compareWithFormerRun(workspace)} />
+}
+
+function Rows({ view: { rows, selected, hasSeveralClients } }: { view: RequestListView }) {
+  const player = usePlayer()
+  const isFollowing = useOpenRun('why')?.request !== undefined
+
+  return (
+    <ul className="request-rows">
+      {rows.map((row) => (
+        <li key={row.key}>
+          <button
+            type="button"
+            className="request-row"
+            aria-pressed={row.key === selected}
+            data-tone={row.tone}
+            data-added={row.isAdded || undefined}
+            onClick={() => (row.key === selected && isFollowing ? leaveRequest(player) : followRequest(player, row.op))}
+          >
+            <RowText row={row} showsClient={hasSeveralClients} />
+          </button>
+        </li>
+      ))}
+    </ul>
+  )
+}
+
+function RowText({ row, showsClient }: { row: RequestRow; showsClient: boolean }) {
+  const { client, label, outcome, note, before, isAdded } = row
+  return (
+    <>
+      <span translate="no" className="request-label">
+        {showsClient ? `${client}: ${label}` : label}
+      </span>{' '}
+      <b className="request-outcome">{outcome}</b> {note && <small className="request-note">{note}</small>}{' '}
+      {isAdded && <small className="request-note">added by the sandbox</small>}{' '}
+      {before !== undefined && (
+        <small className="request-before">
+          before<span> your change</span>: <b>{before}</b>
+        </small>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,92 @@
+import { countWithNoun } from '#engine/lib/format-text.ts'
+import { groupBy } from '#engine/lib/lists.ts'
+import { offers } from '#engine/simulator/capabilities.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
+import type { OperationRecord } from '#engine/simulator/world.ts'
+import { acknowledgedWriteOutcomes } from '#visualizer/captions/operation-rows.ts'
+import { getNodeName } from '#visualizer/scene/text/format.ts'
+import { formatQuotedRequest, formatResponseValue, formatShortRequest } from '#visualizer/scene/text/requests.ts'
+import { getSemantics, type JudgedRequest, type RequestStatus } from './statuses.ts'
+
+/** In the order in which a load's counts are listed. */
+const statusLabels: Readonly<Record<RequestStatus, string>> = {
+  ok: 'OK',
+  sent: 'sent',
+  late: 'late',
+  atRisk: 'at risk',
+  rejected: 'rejected',
+  noResponse: 'without a response',
+  stale: 'stale',
+  lost: 'lost',
+  waiting: 'waiting',
+}
+
+/** Returns the value that stands for a request's outcome, as that of a read does. */
+export function getShownValue({ record, status }: JudgedRequest, plan: RunPlan): Value | undefined {
+  const semantics = getSemantics(record, plan)
+  const isUpdate = semantics === 'txn' || semantics === 'write' || semantics === 'append' || semantics === 'add'
+  const isAnswered = status === 'ok' || status === 'stale'
+  const isConfirmation = record.value === true && semantics !== 'read'
+  return isAnswered && !isUpdate && !isConfirmation ? record.value : undefined
+}
+
+export function formatOutcome(request: JudgedRequest, plan: RunPlan): string {
+  const value = getShownValue(request, plan)
+  const isTransaction = getSemantics(request.record, plan) === 'txn'
+
+  switch (request.status) {
+    case 'ok':
+      if (isTransaction) return 'committed'
+      return value === undefined ? 'OK' : formatResponseValue(value)
+    case 'stale':
+      return `${formatResponseValue(value)}, stale`
+    case 'rejected':
+      // A real server may report a failure and apply the request anyway.
+      return isTransaction && offers(plan.protocol, 'serverState') ? 'rolled back' : 'rejected'
+    case 'lost':
+    case 'atRisk':
+      return acknowledgedWriteOutcomes[request.status]
+    case 'noResponse':
+      return 'no response'
+    case 'late':
+      return request.record.late?.outcome === 'failed' ? 'rejected late' : 'late response'
+    case 'waiting':
+    case 'sent':
+      return statusLabels[request.status]
+  }
+}
+
+/** Formats a request with its verb, as in `write x = 2` or `read x at S2`. */
+export function formatRequestLabel(record: OperationRecord, plan: RunPlan): string {
+  const { op } = record
+  const { semantics, template } = plan.protocol.operations.find((operation) => operation.op === op.op) ?? {}
+  const isAssignment = semantics === 'write' && template === undefined && Boolean(op.key)
+  const hasChoiceOfServer = plan.nodes.filter(({ client }) => !client).length > 1
+  const server = hasChoiceOfServer && !template?.includes('{to}') ? op.to : undefined
+
+  const text = `${isAssignment ? 'write ' : ''}${formatShortRequest(op, plan)}`
+  return server === undefined ? text : `${text} at ${getNodeName(plan, server)}`
+}
+
+/** Formats a load as `90 writes`. */
+export function formatLoadLabel(requests: readonly JudgedRequest[], first: OperationRecord, plan: RunPlan): string {
+  const semantics = getSemantics(first, plan)
+  const hasOwnNoun = semantics === 'read' || semantics === 'write' || semantics === 'append'
+  return countWithNoun(requests.length, hasOwnNoun ? semantics : 'request')
+}
+
+/** Formats outcomes as `60 OK, 20 rejected`. */
+export function formatCounts(requests: readonly JudgedRequest[]): string {
+  const byStatus: ReadonlyMap<string, readonly JudgedRequest[]> = groupBy(requests, ({ status }) => status)
+  return Object.entries(statusLabels)
+    .filter(([status]) => byStatus.has(status))
+    .map(([status, label]) => `${byStatus.get(status)?.length} ${label}`)
+    .join(', ')
+}
+
+/** Says why a read is stale. */
+export function describeMissedRequest(missed: OperationRecord, plan: RunPlan): string {
+  if (getSemantics(missed, plan) !== 'read') return `${formatQuotedRequest(missed.op, plan)} already had an OK`
+  return `${getNodeName(plan, missed.client)} had already read ${formatResponseValue(missed.value)}`
+}
