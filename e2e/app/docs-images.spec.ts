@@ -5,6 +5,7 @@ import { encode } from 'modern-gif'
 import { PNG } from 'pngjs'
 import { root } from '../../scripts/process.mjs'
 import { laptop, newIsolatedPage, openApp, phone, projector, toast } from '../pages/app-shell.ts'
+import { openDetails } from '../pages/inspector.ts'
 import { batchPanel, sweepTimeoutWidth } from '../pages/batch.ts'
 import { openRoom, roomButton, roomStatus, test } from '../pages/classroom.ts'
 import { comparePane } from '../pages/compare.ts'
@@ -157,6 +158,7 @@ test.describe('takes a picture of @soak', () => {
 
   test('a changed algorithm', async ({ page }) => {
     await openSandbox(page, 'raft', 0.4)
+    await openDetails(page)
     await button(page, 'Edit code').last().click()
     await button(page, 'Voters prefer the longest log').click()
     await button(page, 'Unsafe').click()

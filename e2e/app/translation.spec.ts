@@ -1,6 +1,7 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 import { test } from '../pages/test.ts'
 import { notice, openApp } from '../pages/app-shell.ts'
+import { openDetails } from '../pages/inspector.ts'
 import { skipToVerdict, answers, narration, question } from '../pages/narration.ts'
 import { seekToEnd, speedUpFrames } from '../pages/playback.ts'
 
@@ -71,6 +72,7 @@ test('a translated practice question can be answered, and leads to the next one'
 
 test('pseudocode and state tables are not translated', async ({ page }) => {
   await openApp(page, 'algorithms/raft/')
+  await openDetails(page)
   await startTranslation(page)
   await expectText(page.locator('.log-figure h2').first(), /^[^a-z]+$/)
   await expect(page.locator('.pseudocode-summary').first()).toBeVisible()

@@ -5,16 +5,26 @@ import { chooseNodeAction } from './stage.ts'
 
 export const inspector = (page: Page): Locator => page.getByRole('complementary', { name: 'Guarantees and details' })
 const tab = (page: Page, name: string): Locator => inspector(page).getByRole('tab', { name, exact: true })
-/** Opens an inspector tab. On a phone, first opens the panel, which starts hidden. */
+export const detailsButton = (page: Page): Locator =>
+  page.getByRole('navigation', { name: 'Run actions' }).getByRole('button', { name: 'Details', exact: true })
+/** Opens a sandbox's tabs, unless they are open. Other pages have no such button. */
+export async function openDetails(page: Page): Promise<void> {
+  await tabs(page).or(detailsButton(page)).first().waitFor()
+  if (await detailsButton(page).and(page.locator('[aria-expanded=false]')).isVisible())
+    await detailsButton(page).click()
+}
+/** Opens an inspector tab. First opens the panel, if it is hidden. */
 export async function openTab(page: Page, name: string): Promise<void> {
   const info = page.getByRole('button', { name: 'Info', exact: true })
-  await tab(page, name).or(info).first().waitFor()
-  if (!(await tab(page, name).isVisible())) await info.click()
+  await tab(page, name).or(info).or(detailsButton(page)).first().waitFor()
+  if (!(await tab(page, name).isVisible())) await ((await info.isVisible()) ? info.click() : openDetails(page))
   await tab(page, name).click()
 }
 /** Expands the pseudocode, so that every line and every safety rule's switch is shown. */
-export const showAllRules = (page: Page): Promise<void> =>
-  inspector(page).getByRole('button', { name: 'Show all', exact: true }).click()
+export async function showAllRules(page: Page): Promise<void> {
+  await openDetails(page)
+  await inspector(page).getByRole('button', { name: 'Show all', exact: true }).click()
+}
 export async function expandSection(page: Page, tabName: 'Guarantees' | 'Node' | 'Setup', name: string): Promise<void> {
   await openTab(page, tabName)
   const summary = inspector(page).locator('summary', { hasText: name })
@@ -24,12 +34,10 @@ export async function expandSection(page: Page, tabName: 'Guarantees' | 'Node' |
 }
 export const tabs = (page: Page): Locator => inspector(page).getByRole('tab')
 
+export const requestList = (page: Page): Locator => page.getByRole('region', { name: /^(.+’s r|R)equests$/ })
 /** The list item that shows the status of a write. */
 export const writeEntry = (page: Page, write: string): Locator =>
-  inspector(page)
-    .getByRole('list', { name: /^Responses to/ })
-    .getByRole('listitem')
-    .filter({ hasText: write })
+  requestList(page).getByRole('listitem').filter({ hasText: write })
 /** The button that selects a write in all views. It is pressed while the write is selected. */
 export const writeButton = (page: Page, write: string): Locator => writeEntry(page, write).getByRole('button').first()
 

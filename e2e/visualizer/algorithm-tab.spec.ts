@@ -8,7 +8,7 @@ import { findAxeViolations } from '../pages/layout-checks.ts'
 
 const line = (page: Page, name: string) => inspector(page).getByRole('button', { name, exact: true })
 
-test('a sandbox opens on its pseudocode, and a clicked line runs and stays under the pointer', async ({ page }) => {
+test('Details opens on the pseudocode, and a clicked line runs and stays under the pointer', async ({ page }) => {
   await openApp(page, 'algorithms/raft/')
   await showAllRules(page)
   const commit = line(page, 'then commitIndex := N')

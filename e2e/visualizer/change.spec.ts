@@ -1,6 +1,7 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 import { test } from '../pages/test.ts'
 import { heading, laptop, newIsolatedPage, openApp, phone, waitUntilReady } from '../pages/app-shell.ts'
+import { showAllRules } from '../pages/inspector.ts'
 import { findAxeViolations } from '../pages/layout-checks.ts'
 import { download, getShareLink, openFile } from '../pages/share.ts'
 import { expectDown, expectUp, killByKey } from '../pages/stage.ts'
@@ -13,7 +14,7 @@ const changeBar = (page: Page): Locator => page.getByRole('region', { name: 'Cha
 const explore = (page: Page): Locator => page.getByRole('region', { name: 'Explore', exact: true })
 
 async function editAdoptionRule(page: Page): Promise<void> {
-  await button(page, 'Show all').click()
+  await showAllRules(page)
   const line = page.locator('.pseudocode-line', { hasText: 'if any promise reports a proposal' })
   await line.hover()
   await button(line, 'Edit code').click()

@@ -1,6 +1,7 @@
 import { expect } from '@playwright/test'
 import { test } from '../pages/test.ts'
 import { laptop, openApp } from '../pages/app-shell.ts'
+import { openDetails } from '../pages/inspector.ts'
 import { toolButton } from '../pages/fault-toolbar.ts'
 import { findAxeViolations } from '../pages/layout-checks.ts'
 import { pause, seek } from '../pages/playback.ts'
@@ -31,6 +32,7 @@ test('Try every crash shows where two-phase commit blocks, and a crash there giv
   const band = await page.locator('.spacetime-lane [data-kind="blocked"]').nth(1).boundingBox()
   await page.mouse.click((band?.x ?? 0) + (band?.width ?? 0) * 0.7, (band?.y ?? 0) + (band?.height ?? 0))
   await expect(page.locator('[data-result="blocked"]')).toContainText('S2 and S3 voted yes')
+  await openDetails(page)
   await expect(page.getByRole('tab', { name: 'Guarantees' }).locator('[data-mark]')).toHaveAttribute('data-mark', '?')
   await expect(page.getByRole('region', { name: 'Try this' })).toContainText('must wait until the coordinator returns')
   // The other lanes now show another run.

@@ -136,7 +136,7 @@ test.describe('on a phone', () => {
     expect(await page.locator('svg.stage').boundingBox(), 'the figure holds still').toEqual(stageBox)
     await nodeCircle(page, 'S4').tap()
     await expectDown(page, 'S4')
-    await button(page, 'Algorithm').tap()
+    await button(page, 'Details').tap()
     await expect(page.getByRole('tab', { name: 'Algorithm', selected: true })).toBeInViewport()
     await expect(nodeCircle(page, 'S4')).toBeInViewport()
   })

@@ -29,10 +29,20 @@ export function toRows(groups: readonly RequestGroup[], source: ListSource): rea
   const records = groups.map((group) => chooseExample(group).record)
   const details = hidesVerdicts ? [] : getOperationTableRows(run, moment, records)
 
-  return groups.map((group, index) =>
-    group.length > 1 ? toGroupRow(group, run.plan) : toSingleRow(group[0], details[index], run.plan),
-  )
+  // A stale read or a lost write shows its violation. Otherwise, the rows must say why they are listed.
+  const isViolationShown = groups.some((group) => group[0].isNamed && group.some(isUnsafe))
+
+  return groups.map((group, index) => {
+    const row = group.length > 1 ? toGroupRow(group, run.plan) : toSingleRow(group[0], details[index], run.plan)
+    return group[0].isNamed && !isViolationShown ? markAsNamed(row) : row
+  })
 }
+
+const markAsNamed = (row: RequestRow): RequestRow => ({
+  ...row,
+  tone: row.tone === 'good' ? 'plain' : row.tone,
+  note: [row.note, 'part of a violation'].filter(Boolean).join('; '),
+})
 
 const chooseExample = (group: RequestGroup): ListedRequest =>
   group.findLast(isUnsafe) ?? group.findLast(isHarmed) ?? group.at(-1) ?? group[0]
@@ -53,7 +63,7 @@ function toSingleRow(request: ListedRequest, details: OperationTableRow | undefi
   }
 }
 
-function getNote({ record, status, missed, isNamed }: ListedRequest, detail: string, plan: RunPlan): string {
+function getNote({ record, status, missed }: ListedRequest, detail: string, plan: RunPlan): string {
   if (missed) return describeMissedRequest(missed, plan)
 
   const needsDetail = status === 'lost' || status === 'atRisk' || status === 'noResponse' || status === 'late'
@@ -61,8 +71,7 @@ function getNote({ record, status, missed, isNamed }: ListedRequest, detail: str
   if (detail && (needsDetail || hasSteps)) return detail
 
   const { responder, op } = record
-  if (responder !== undefined && op.to !== undefined) return `answered by ${getNodeName(plan, responder)}`
-  return isNamed ? 'part of a violation' : ''
+  return responder !== undefined && op.to !== undefined ? `answered by ${getNodeName(plan, responder)}` : ''
 }
 
 function toGroupRow(group: RequestGroup, plan: RunPlan): RequestRow {
@@ -77,7 +86,7 @@ function toGroupRow(group: RequestGroup, plan: RunPlan): RequestRow {
     label: first.isNamed ? formatRequestRange(listTexts()) : formatLoadLabel(group, first.record, plan),
     outcome: formatCounts(group),
     tone: getTone(group),
-    note: first.isNamed && !isUnsafe(first) ? 'part of a violation' : '',
+    note: '',
     before: changed > 0 ? countWithNoun(changed, 'other outcome') : undefined,
     isAdded: false,
   }
@@ -86,6 +95,5 @@ function toGroupRow(group: RequestGroup, plan: RunPlan): RequestRow {
 function getTone(requests: readonly ListedRequest[]): RequestRow['tone'] {
   if (requests.some(isUnsafe)) return 'unsafe'
   if (requests.some((request) => isHarmed(request) || request.status === 'atRisk')) return 'warning'
-  // A response that a violation names is not shown as a success.
-  return requests.some(({ status, isNamed }) => status === 'ok' && !isNamed) ? 'good' : 'plain'
+  return requests.some(({ status }) => status === 'ok') ? 'good' : 'plain'
 }

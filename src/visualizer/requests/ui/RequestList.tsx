@@ -18,10 +18,12 @@ export function RequestList({ rowCount }: { rowCount: number }) {
   const { title, rows, total } = view
   const hasMore = rows.length < total
 
-  // The newest row is the last, so a list that is too long for its place shows its end.
   const scroller = useRef<HTMLDivElement>(null)
   const outcomes = historyCount ? '' : rows.map(({ key, tone, before }) => `${key} ${tone} ${before}`).join()
-  useLayoutEffect(() => scroller.current?.scrollTo({ top: scroller.current.scrollHeight }), [outcomes])
+  const isFollowing = useOpenRun('why')?.request !== undefined
+  useLayoutEffect(() => {
+    if (scroller.current) showMainRow(scroller.current)
+  }, [outcomes, view.selected, isFollowing, rowCount])
 
   return (
     <section aria-label={title} className="requests">
@@ -44,6 +46,13 @@ export function RequestList({ rowCount }: { rowCount: number }) {
   )
 }
 
+/** A list that is too long for its place shows the selected row, or else the last stale or lost one, or else its end. */
+function showMainRow(scroller: HTMLElement): void {
+  const findLast = (selector: string) => [...scroller.querySelectorAll<HTMLElement>(selector)].at(-1)
+  const row = findLast('[aria-pressed=true]') ?? findLast('[data-tone=unsafe]') ?? findLast('.request-row')
+  if (row) scroller.scrollTop = row.offsetTop + row.offsetHeight - scroller.clientHeight
+}
+
 /** The few rows that matter, in one line below the figure. */
 export function RequestStrip({ rowCount }: { rowCount: number }) {
   const view = usePlayerSelector((player) => getStripView(player, rowCount))
@@ -51,6 +60,7 @@ export function RequestStrip({ rowCount }: { rowCount: number }) {
 
   return (
     <section aria-label={view.title} className="request-strip">
+      {!view.hasSeveralClients && <b className="max-laptop:hidden">{view.title}</b>}
       <Rows view={view} />
       <CompareButton rows={view.rows} />
     </section>

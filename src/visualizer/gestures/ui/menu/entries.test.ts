@@ -20,7 +20,16 @@ function openMenu(target: StageClickTarget, ...faults: readonly UntimedIntervent
 }
 
 test('a menu is short, and starts with the likeliest fault', () => {
-  expect(openMenu(server).labels).toEqual(['Kill', 'Cut off', 'Skew clock…', 'Links', 'Show state', 'More'])
+  expect(openMenu(server).labels).toEqual([
+    'Kill',
+    'Write here…',
+    'Read here…',
+    'Cut off',
+    'Skew clock…',
+    'Links',
+    'Show state',
+    'More',
+  ])
   expect(openMenu(link).labels).toEqual(['Cut', 'Cut S1 → S2 only', 'Cut S2 → S1 only', 'More'])
 })
 

@@ -54,9 +54,9 @@ function TaskList({ sandbox, isCompact }: TaskListProps) {
   const { player, linkedTask: first = Math.max(0, firstOpen) } = useWorkspace()
 
   // A task stays when it is done, so that its answer can be read.
-  const [current, setCurrent] = useState(first)
+  const [{ current, wasDone }, setChoice] = useState({ current: first, wasDone: answers[first] !== undefined })
   const onChoose = (index: number) => {
-    setCurrent(index)
+    setChoice({ current: index, wasDone: answers[index] !== undefined })
     openDetailsForTask(tasks[index])
   }
 
@@ -77,10 +77,12 @@ function TaskList({ sandbox, isCompact }: TaskListProps) {
       <TaskRows noun="task" {...{ tasks, answers, current, onChoose }} showsOne>
         {(task, index) => {
           const answer = answers[index]
+          // A task that the user has chosen again shows what to do instead of its answer.
+          const text = answer && (isCompact || !wasDone) ? answer : task.text
           return (
             <>
               <p>
-                <Prose text={answer || task.text} />
+                <Prose text={text} />
               </p>
               <TaskControls sandbox={sandbox} task={task} isDone={answer !== undefined} />
             </>

@@ -1,0 +1,53 @@
+import { expect, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
+import { laptop, openApp, phone, waitUntilReady } from '../pages/app-shell.ts'
+import { deleteButtons, detailsButton, openTab, requestList, tabs, writeButton } from '../pages/inspector.ts'
+import { findAxeViolations } from '../pages/layout-checks.ts'
+
+/** The list of requests, and the side panel of a sandbox. */
+
+/** Raft with local reads, after Ana has read from the old leader. The link names the Setup tab. */
+const STALE_READ = 'algorithms/raft/#AMVlUyJuXO95Cow-Hb4keP7Ogw5Qi6uo1r1wUg820dAy2Kq4Y3EhJbhBQ5NNkkpUkISnDIg'
+
+const staleRead = (page: Page) => writeButton(page, 'read x at S2')
+
+test.use(laptop)
+
+test('a request shows its outcome, its steps, and its outcome before a change', async ({ page }) => {
+  await openApp(page, STALE_READ)
+  await expect(staleRead(page)).toContainText('1, stale x = 2 already had an OK')
+  expect(await findAxeViolations(page, '.page-side')).toEqual([])
+
+  await staleRead(page).click()
+  const steps = page.getByRole('region', { name: 'Steps of read x at S2' })
+  await expect(steps.getByRole('listitem').first()).toContainText('Ana')
+  await steps.getByRole('button', { name: 'Close' }).click()
+
+  await openTab(page, 'Setup')
+  await deleteButtons(page).first().click()
+  await expect(staleRead(page)).toContainText('before your change: 1, stale')
+  await requestList(page).getByRole('button', { name: 'Compare' }).click()
+  await expect(page.locator('.page')).toHaveAttribute('data-comparing')
+})
+
+test('the tabs start closed on a laptop, open without moving the figure, and stay open', async ({ page }) => {
+  await openApp(page, 'algorithms/raft/')
+  await expect(page.getByRole('region', { name: 'Try this' }).getByRole('listitem')).toHaveCount(1)
+  await expect(tabs(page)).toHaveCount(0)
+  const figure = await page.locator('.page-stage').boundingBox()
+
+  await detailsButton(page).click()
+  await expect(tabs(page).first()).toBeVisible()
+  expect(await page.locator('.page-stage').boundingBox()).toEqual(figure)
+
+  await page.reload()
+  await waitUntilReady(page)
+  await expect(tabs(page).first()).toBeVisible()
+})
+
+test('a phone has the rows that matter below the figure', async ({ page }) => {
+  await page.setViewportSize(phone.viewport)
+  await openApp(page, STALE_READ)
+  await expect(staleRead(page)).toBeInViewport({ ratio: 1 })
+  await expect(requestList(page).getByRole('listitem')).toHaveCount(2)
+})
