@@ -1,8 +1,9 @@
 import { expect, type Page } from '@playwright/test'
 import { test } from '../pages/test.ts'
-import { laptop, openApp, phone, waitUntilReady } from '../pages/app-shell.ts'
+import { laptop, openApp, openShareSection, phone, waitUntilReady } from '../pages/app-shell.ts'
 import { deleteButtons, detailsButton, openTab, requestList, tabs, writeButton } from '../pages/inspector.ts'
 import { findAxeViolations } from '../pages/layout-checks.ts'
+import { download, readDownload } from '../pages/share.ts'
 
 /** The list of requests, and the side panel of a sandbox. */
 
@@ -43,6 +44,15 @@ test('the tabs start closed on a laptop, open without moving the figure, and sta
   await page.reload()
   await waitUntilReady(page)
   await expect(tabs(page).first()).toBeVisible()
+})
+
+test('an exported image has the requests if the user chooses', async ({ page }) => {
+  const save = async () => (await readDownload(await download(page, 'Save the figure as SVG'))).toString('utf8')
+  await openApp(page, STALE_READ)
+  const panel = await openShareSection(page, 'Export as image')
+  expect(await save()).not.toContain('>1, stale</text>')
+  await panel.getByRole('checkbox', { name: 'Include the requests' }).check()
+  expect(await save()).toContain('>1, stale</text>')
 })
 
 test('a phone has the rows that matter below the figure', async ({ page }) => {

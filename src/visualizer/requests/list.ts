@@ -1,6 +1,7 @@
 /** The list of the clients' requests at one moment of a run. */
 import { groupBy } from '#engine/lib/lists.ts'
 import type { Run } from '#engine/run/run.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
 import type { RunMoment } from '#engine/simulator/timeline.ts'
 import { getViolatedProperties } from '#visualizer/captions/verdict-summary.ts'
 import type { RunListEntry } from '#visualizer/player/run-list.ts'
@@ -16,6 +17,8 @@ export interface ListSource {
   readonly former?: RunListEntry | undefined
   /** Leaves out all that the clients have not seen themselves, because it could answer an open question. */
   readonly hidesVerdicts?: boolean
+  /** The nodes that an open question asks about. Their requests are left out. */
+  readonly hiddenNodes?: ReadonlySet<NodeId>
 }
 
 export interface ListedRequest extends JudgedRequest {
@@ -29,8 +32,10 @@ export interface ListedRequest extends JudgedRequest {
 /** The requests of one row, in order. */
 export type RequestGroup = readonly [ListedRequest, ...ListedRequest[]]
 
-export function listRequests({ run, moment, isAdded, former, hidesVerdicts }: ListSource): readonly ListedRequest[] {
-  const requests = hidesVerdicts ? listSeenRequests(run, moment) : listJudgedRequests(run, moment)
+export function listRequests(source: ListSource): readonly ListedRequest[] {
+  const { run, moment, isAdded, former, hidesVerdicts, hiddenNodes } = source
+  const all = hidesVerdicts ? listSeenRequests(run, moment) : listJudgedRequests(run, moment)
+  const requests = all.filter(({ record }) => !hiddenNodes?.has(record.client))
   const violations = hidesVerdicts || requests.length === 0 ? [] : getViolatedProperties(run, moment)
   const named = new Set(violations.flatMap(({ evidence }) => evidence.operations ?? []))
   const findBefore = former && !hidesVerdicts ? createFormerOutcomeFinder(former, run, moment) : undefined

@@ -4,7 +4,7 @@ import { useOpenRun, usePlayer, usePlayerSelector, useWorkspace } from '#visuali
 import type { RequestRow } from '../rows.ts'
 import { compareWithFormerRun, followRequest, leaveRequest } from './actions.ts'
 import { getListView, getStripView, type ListExtent, type RequestListView } from './view.ts'
-import './requests.css'
+import { RowText } from './RowText.tsx'
 
 /** The history grows by this many rows with each click. */
 const PAGE_ROWS = 100
@@ -100,23 +100,5 @@ function Rows({ view: { rows, selected, hasSeveralClients } }: { view: RequestLi
         </li>
       ))}
     </ul>
-  )
-}
-
-function RowText({ row, showsClient }: { row: RequestRow; showsClient: boolean }) {
-  const { client, label, outcome, note, before, isAdded } = row
-  return (
-    <>
-      <span translate="no" className="request-label">
-        {showsClient ? `${client}: ${label}` : label}
-      </span>{' '}
-      <b className="request-outcome">{outcome}</b> {note && <small className="request-note">{note}</small>}{' '}
-      {isAdded && <small className="request-note">added by the sandbox</small>}{' '}
-      {before !== undefined && (
-        <small className="request-before">
-          before<span> your change</span>: <b>{before}</b>
-        </small>
-      )}
-    </>
   )
 }

@@ -55,21 +55,22 @@ interface List {
 
 const cacheRequests = createWeakCache<readonly ListedRequest[]>()
 
+export const getListSource = (player: Player): ListSource => ({
+  run: player.run(),
+  moment: player.getState().moment,
+  isAdded: (entry) => player.traffic.getOrigin(entry) === 'added',
+  former: findFormerRun(player.session()),
+  hidesVerdicts: hidesVerdicts(player),
+  hiddenNodes: getSpoilerHiddenNodes(player).nodes,
+})
+
 function readList(player: Player): List {
-  const source: ListSource = {
-    run: player.run(),
-    moment: player.getState().moment,
-    isAdded: (entry) => player.traffic.getOrigin(entry) === 'added',
-    former: findFormerRun(player.session()),
-    hidesVerdicts: hidesVerdicts(player),
-  }
-  const hidden = getSpoilerHiddenNodes(player).nodes
-  const inputs = [source.run, source.moment, source.former, source.hidesVerdicts, hidden]
-  const listVisible = () => listRequests(source).filter(({ record }) => !hidden.has(record.client))
-  return { source, requests: cacheRequests(player, inputs, listVisible) }
+  const source = getListSource(player)
+  const inputs = [source.run, source.moment, source.former, source.hidesVerdicts, source.hiddenNodes]
+  return { source, requests: cacheRequests(player, inputs, () => listRequests(source)) }
 }
 
-function toView(groups: readonly RequestGroup[], { source, requests }: List, selectedOp: string | undefined) {
+export function toView(groups: readonly RequestGroup[], { source, requests }: List, selectedOp: string | undefined) {
   const { plan } = source.run
   const [first, ...others] = plan.nodes.filter(({ client }) => client)
   const hasSelected = (group: RequestGroup) => group.some(({ record }) => record.op.id === selectedOp)

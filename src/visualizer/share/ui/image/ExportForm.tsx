@@ -1,6 +1,7 @@
 import { type ImageFormat, downloadSvgAsImage } from '#visualizer/base/ui/browser/download.ts'
 import { useState } from 'react'
 import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { Checkbox } from '#visualizer/base/ui/components/Select.tsx'
 import { RadioGroup } from '#visualizer/base/ui/components/Select.tsx'
 import { navigate } from '#visualizer/player/ui/state/navigation.ts'
 import { getShownTheme } from '#visualizer/player/ui/state/theme.ts'
@@ -22,6 +23,8 @@ function getCurrentTheme(): MediaExportTheme {
 export function ExportForm() {
   const workspace = useWorkspace()
   const [options, setOptions] = useState<MediaExportOptions>(() => ({ size: 'wide', theme: getCurrentTheme() }))
+  const { player } = workspace
+  const canListRequests = !player.getState().beside && player.run().plan.nodes.some(({ client }) => client)
   return (
     <>
       <div className="mb-2 flex flex-wrap gap-x-6">
@@ -44,6 +47,14 @@ export function ExportForm() {
           onChange={(theme) => setOptions({ ...options, theme })}
         />
       </div>
+      {canListRequests && (
+        <Checkbox
+          checked={options.hasRequests === true}
+          onChange={(hasRequests) => setOptions({ ...options, hasRequests })}
+        >
+          Include the requests
+        </Checkbox>
+      )}
       <ul>
         <li className="flex items-center justify-between gap-3 border-b border-line py-1 text-14">
           <span>

@@ -30,6 +30,7 @@ import { buildStateTableModels, replacesLogsInGraph } from '#visualizer/panels/u
 import { getCorrespondingMoment } from '#visualizer/player/run-list.ts'
 import { getDefaultStateTableSize } from '#visualizer/player/ui/state/selectors/state-table-size.ts'
 import { WorkspaceContext } from '#visualizer/player/ui/state/workspace-context.ts'
+import { ExportedRequests } from '#visualizer/requests/ui/ExportedRequests.tsx'
 import { ExportedTables } from './ExportedTables.tsx'
 import { OffscreenHtml } from './OffscreenHtml.ts'
 import { HighlightLayer } from '#visualizer/drawing/ui/graph/highlight/highlight-layer.ts'
@@ -42,6 +43,7 @@ const FONT_SCALE = 1.1
 /** The share of the image that the state table or the second figure takes, as on the page. */
 const SIDE_FRACTION = 0.44
 const TABLE_PADDING_PX = 16
+const REQUESTS_PX = 260
 /** The heights above and below a compared graph. They are fixed, so that the nodes stay in place in a GIF. */
 const SIDE_TITLE_PX = 64
 const VERDICT_PX = 112
@@ -63,13 +65,19 @@ export class OffscreenStage {
   private readonly html = new OffscreenHtml(this.container)
   /** The graph of each area. It is kept between frames, for its animations. */
   private readonly graphs = new Map<string, { readonly svg: SVGSVGElement; readonly renderer: StageRenderer }>()
+  private readonly hasRequests: boolean
   private readonly palette: DiagramPalette
   private readonly clock: AnimationFrameClock | undefined
 
   /** `clock` drives the animations and defaults to the page's clock. */
-  constructor(subject: MediaExportSubject, { size, theme }: MediaExportOptions, clock?: AnimationFrameClock) {
+  constructor(
+    subject: MediaExportSubject,
+    { size, theme, hasRequests }: MediaExportOptions,
+    clock?: AnimationFrameClock,
+  ) {
     this.subject = subject
     this.clock = clock
+    this.hasRequests = hasRequests === true
     this.palette = getThemePalette(theme)
     this.width = mediaExportSizes[size].width
     this.height = mediaExportSizes[size].height
@@ -94,7 +102,7 @@ export class OffscreenStage {
     const area = { x: 0, y: 0, width, height: height - LEGEND_PX }
     const figure = await (sides.length > 0
       ? this.drawComparison(frame, area)
-      : this.drawLabeled(frame, area, (rest) => this.drawRun(frame, rest)))
+      : this.drawLabeled(frame, area, (rest) => this.drawWithRequests(frame, rest)))
 
     return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" role="img" font-family="'Atkinson Hyperlegible Next Variable', 'Atkinson Hyperlegible Next', system-ui, sans-serif">
 <title>${escapeHtml(getRunTitle(run.plan))}</title>
@@ -124,6 +132,15 @@ ${renderLegend(subject, moment, { width, y: area.height, palette })}
     const { markup, height } = this.html.draw(<p className="rules-label">{text}</p>, area.width, area.height / 3)
     const rest = { ...area, height: area.height - height }
     return (await draw(rest)) + place(markup, { ...area, y: area.y + rest.height, height })
+  }
+
+  private async drawWithRequests(frame: Frame, area: Area): Promise<string> {
+    if (!this.hasRequests) return this.drawRun(frame, area)
+
+    const list = <ExportedRequests source={{ ...this.subject.requests, moment: frame.moment }} />
+    const { markup } = this.html.draw(list, REQUESTS_PX, area.height)
+    const rest = { ...area, x: area.x + REQUESTS_PX, width: area.width - REQUESTS_PX }
+    return place(markup, { ...area, width: REQUESTS_PX }) + (await this.drawRun(frame, rest))
   }
 
   private async drawRun(frame: Frame, area: Area): Promise<string> {

@@ -56,4 +56,6 @@ export type MediaExportTheme = 'light' | 'dark'
 export interface MediaExportOptions {
   readonly size: MediaExportSize
   readonly theme: MediaExportTheme
+  /** Adds the list of requests beside the figure of a single run. */
+  readonly hasRequests?: boolean
 }

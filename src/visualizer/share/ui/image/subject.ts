@@ -11,6 +11,8 @@ import { getHighlight, getShownResult } from '#visualizer/player/ui/state/highli
 import { getShownView } from '#visualizer/player/ui/state/link-view.ts'
 import { getDefaultStateTableSize } from '#visualizer/player/ui/state/selectors/state-table-size.ts'
 import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
+import type { ListSource } from '#visualizer/requests/list.ts'
+import { getListSource } from '#visualizer/requests/ui/view.ts'
 import { toHighlight } from '#visualizer/results/highlight.ts'
 import { UNSAFE_KINDS, type Result } from '#visualizer/results/result.ts'
 import { findViolationResult } from '#visualizer/results/violation-result.ts'
@@ -31,6 +33,7 @@ export interface MediaExportSubject {
   readonly selected: NodeId | undefined
   readonly isGraphMain: boolean
   readonly hasTable: boolean
+  readonly requests: ListSource
   /** The compared runs, from left to right. Empty without a comparison. */
   readonly sides: readonly { readonly run: Run; readonly title: string }[]
   readonly fixCost: string | undefined
@@ -54,6 +57,7 @@ export function getExportSubject(workspace: Workspace): MediaExportSubject {
     selected: node,
     isGraphMain: figure === 'graph',
     hasTable: !pair && table !== 'closed',
+    requests: getListSource(player),
     sides: pair?.map((entry) => ({ run: entry.run, title: getComparedRunTitle(entry, workspace) })) ?? [],
     fixCost: showsCost ? getKnownFixCost(pair[1].run)?.text : undefined,
   }
