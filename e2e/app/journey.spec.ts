@@ -21,6 +21,9 @@ for (const [device, options] of [
     await expect(writeEntry(page, 'x = 2')).toContainText('OK, then lost')
 
     await press(writeButton(page, 'x = 2'))
+    const steps = page.getByRole('region', { name: /^Steps of write x = 2/ })
+    await expect(steps).toContainText('is lost')
+    await press(steps.getByRole('button', { name: 'Close' }))
     await expect(writeButton(page, 'x = 2')).toHaveAttribute('aria-pressed', 'true')
     if ('hasTouch' in options) {
       await inspector(page).getByRole('button', { name: 'Close' }).tap()

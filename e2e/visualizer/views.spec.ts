@@ -227,6 +227,10 @@ test('the graph marks the selected write, and the summary lists each log', async
   await writeButton(page, 'x = 2').click()
   await expect(writeButton(page, 'x = 2')).toHaveAttribute('aria-pressed', 'true')
   await expect(page.locator('.stage .cell[data-selected="true"]:visible')).toHaveText(['x = 2'])
+  await page
+    .getByRole('region', { name: /^Steps of write x = 2/ })
+    .getByRole('button', { name: 'Close' })
+    .click()
 
   await expandSection(page, 'Node', 'Summary of all nodes')
   await expect(

@@ -169,12 +169,11 @@ checkBudget(
   budgets.app,
 )
 
-/** The files that `loadRunPage` requests for the Raft sandbox on a laptop. */
+/** The files that `loadRunPage` requests for the Raft sandbox on a laptop, where the tabs start closed. */
 const partFiles = getBuiltFiles([
   'src/app/ui/run/pages/sandbox.tsx',
   'src/protocols/raft/teaching/panels.ts',
-  'src/visualizer/panels/ui/inspector/Inspector.tsx',
-  'src/visualizer/panels/ui/pseudocode/AlgorithmTab.tsx',
+  'src/visualizer/requests/ui/RequestList.tsx',
   'src/visualizer/panels/ui/state-table/StateTablePanel.tsx',
 ])
 const fonts = readdirSync(join(root, 'dist/assets')).flatMap((file) =>

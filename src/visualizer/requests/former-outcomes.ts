@@ -1,6 +1,7 @@
 /** Compares a request's outcome with the one that it had before a change of the past. */
 import type { DurabilityByWrite } from '#engine/checkers/durability/write-durability.ts'
 import { isSameJsonValue } from '#engine/lib/json-equality.ts'
+import { partitionPoint } from '#engine/lib/lists.ts'
 import { memoizeWeak } from '#engine/lib/memoize.ts'
 import type { Run } from '#engine/run/run.ts'
 import type { RunPlan } from '#engine/simulator/plan.ts'
@@ -19,9 +20,8 @@ interface TimedRequest extends JudgedRequest {
 
 /** Returns a function that gives a request's former outcome, if that was different. */
 export function createFormerOutcomeFinder(former: RunListEntry, run: Run, moment: RunMoment) {
-  const formerRequests = readFormerRequests(former)
+  const { formerRequests, knownUntil } = readFormerRun(former)
   const durabilities = run.writeStatusesAt(moment)
-  const watchedUntil = former.frontier.at
 
   return (request: JudgedRequest): string | undefined => {
     const before = formerRequests.get(request.record.op.id)
@@ -29,13 +29,13 @@ export function createFormerOutcomeFinder(former: RunListEntry, run: Run, moment
     if (haveSameOutcome(before, request, run.plan)) return undefined
 
     if (before.status === 'waiting') {
-      const hadEnded = request.status !== 'waiting' && (request.record.returnedAt ?? Infinity) <= watchedUntil
-      return hadEnded ? `still waiting at ${formatTime(watchedUntil, former.run.plan)}` : undefined
+      const hadEnded = request.status !== 'waiting' && (request.record.returnedAt ?? Infinity) <= knownUntil
+      return hadEnded ? `still waiting at ${formatTime(knownUntil, former.run.plan)}` : undefined
     }
 
     // A response is final. But a write with an OK may still be lost, so a loss is compared at the same time.
     if (isLost(request) && toResponse(before.status) === 'ok')
-      return addTime(request, moment, durabilities).since <= watchedUntil ? 'OK' : undefined
+      return addTime(request, moment, durabilities).since <= knownUntil ? 'OK' : undefined
     const mayFollow = request.status === 'waiting' || (isLost(before) && toResponse(request.status) === 'ok')
     if (mayFollow && moment.at < before.since) return undefined
 
@@ -43,17 +43,36 @@ export function createFormerOutcomeFinder(former: RunListEntry, run: Run, moment
   }
 }
 
-/** Reads the run only once, as far as the user has watched it. It may be compacted afterwards. */
-const readFormerRequests = memoizeWeak(({ run, frontier }: RunListEntry): ReadonlyMap<string, TimedRequest> => {
-  run.timeline.advanceTo(frontier.at)
-  const durabilities = run.writeStatusesAt(frontier)
-  return new Map(
-    listJudgedRequests(run, frontier).map((request) => [
-      request.record.op.id,
-      addTime(request, frontier, durabilities),
-    ]),
-  )
+/** Reads the run only once. It may be compacted afterwards. */
+const readFormerRun = memoizeWeak((former: RunListEntry) => {
+  const { run } = former
+  const end = findEndOfWatchedRequests(former)
+  const durabilities = run.writeStatusesAt(end)
+  const requests = listJudgedRequests(run, end).map((request) => addTime(request, end, durabilities))
+  return { formerRequests: new Map(requests.map((request) => [request.record.op.id, request])), knownUntil: end.at }
 })
+
+/** The requests that were open at the change are followed for this many engine steps. */
+const MAX_STEPS_AHEAD = 2000
+
+/** A user may move a fault without waiting for its result, so this simulates on until the open requests have ended. */
+function findEndOfWatchedRequests({ run: { timeline }, frontier }: RunListEntry): RunMoment {
+  timeline.advanceTo(frontier.at)
+  const { operations } = timeline.worldAt(frontier)
+  const open = new Set(operations.filter(({ outcome }) => outcome === 'open').map(({ op }) => op.id))
+
+  let end = frontier
+  let id = partitionPoint(timeline.trace, ({ step }) => step <= frontier.step)
+  while (open.size > 0 && end.step < frontier.step + MAX_STEPS_AHEAD) {
+    const event = timeline.trace[id]
+    if (event) {
+      if (event.kind === 'return') open.delete(event.op)
+      end = { at: event.at, step: event.step }
+      id++
+    } else if (!timeline.advanceStep()) break
+  }
+  return end
+}
 
 function addTime(request: JudgedRequest, moment: RunMoment, durabilities: DurabilityByWrite): TimedRequest {
   const { op, late, returnedAt } = request.record

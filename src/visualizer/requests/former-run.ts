@@ -10,10 +10,18 @@ export function findFormerRun(session: PlayerSession): RunListEntry | undefined 
     const older = getShownRunEntry(step)
     // A step from before a reload has not been simulated.
     if (step.isRestored || !isEditOf(newer, older)) return undefined
-    if (findChangeTime(older.run.plan, newer.run.plan) < older.frontier.at) return older
+    if (changesPast(older, newer.run.plan)) return older
     newer = older
   }
   return undefined
+}
+
+/** An entry that is added at the furthest moment changes no past, but one that is taken from there does. */
+function changesPast({ run: { plan }, frontier }: RunListEntry, newer: RunPlan): boolean {
+  if (findChangeTime(plan, newer) < frontier.at) return true
+
+  const last = plan.script.findLast(({ atMs }) => msToMicros(atMs) <= frontier.at)
+  return last !== undefined && !newer.script.includes(last)
 }
 
 /** The user may have switched to another run since, or gone back to the original. */

@@ -16,12 +16,12 @@ const WAITS_SECONDS = [0.5, 6, 12]
 test.each(selectedSandboxSlugs)('%s: after random faults, the list agrees with the history', async (slug) => {
   for (const seed of SEEDS) {
     for await (const user of injectRandomFaults(slug, seed)) {
-      for (const seconds of WAITS_SECONDS) checkList(user.wait(seconds).player)
+      for (const seconds of WAITS_SECONDS) expectListOfHistory(user.wait(seconds).player)
     }
   }
 })
 
-function checkList(player: Player): void {
+function expectListOfHistory(player: Player): void {
   const run = player.run()
   const { moment } = player.getState()
   const source: ListSource = { run, moment, isAdded: (entry) => player.traffic.getOrigin(entry) === 'added' }

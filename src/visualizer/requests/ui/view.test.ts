@@ -53,6 +53,15 @@ test('a moved crash shows the former outcome, which stays after a later request'
   expect(getRows(player)[0]).toMatchObject({ outcome: 'OK', before: 'rejected' })
 })
 
+test('a crash that is moved before its result was watched also shows the former outcome', async () => {
+  const player = await openAt(ABORTED, 82_000)
+  player.editScript(player.run().plan.script.map((entry) => (entry.do === 'crash' ? { ...entry, atMs: 123 } : entry)))
+  expect(getRows(player)[0]).toMatchObject({ outcome: 'waiting', before: undefined })
+
+  player.seek(900_000)
+  expect(getRows(player)[0]).toMatchObject({ outcome: 'OK', before: 'rejected' })
+})
+
 test('a fault at the playhead changes no past, and the requests that follow it are marked', async () => {
   const user = (await SandboxUser.open('raft')).wait(8)
   expect(getStripView(user.player, 2).rows).toEqual([])
