@@ -1,4 +1,4 @@
-/** What has become of each request, from the history and the checkers. It makes no text, so it is cheap for a long run. */
+/** The outcome of each request, from the history and the checkers. It makes no text, so it is cheap for a long run. */
 import type { WriteDurability } from '#engine/checkers/durability/write-durability.ts'
 import { getDurabilityStatus } from '#engine/lib/durability-status.ts'
 import { memoizeWeak } from '#engine/lib/memoize.ts'

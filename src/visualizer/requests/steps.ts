@@ -29,7 +29,7 @@ export function listRequestSteps(record: OperationRecord, run: Run, moment: RunM
   const arrival = events.find(({ kind }) => kind === 'deliver')
 
   const told = [call, arrival ?? [], stopped, decisions, response ?? []].flat().toSorted((a, b) => a.id - b.id)
-  const steps = told.map((event) => toStep(event, narrateEvent(event, context), getEventNodes(event)))
+  const steps = told.map((event) => toStep(event, narrateEvent(event, context), getEventNodes(event), [event.id]))
   return [...uniqueBy(steps, ({ text }) => text), ...listLossSteps(record, run, moment)]
 }
 
@@ -56,10 +56,10 @@ function listLossSteps({ op, client }: OperationRecord, run: Run, moment: RunMom
   if (status !== 'lost') return []
 
   const text = `The write ${formatQuotedRequest(op, run.plan)} is lost, although it was acknowledged.`
-  return [toStep(discardedAt < moment.at ? run.timeline.momentAt(discardedAt) : moment, text, [client])]
+  return [toStep(discardedAt < moment.at ? run.timeline.momentAt(discardedAt) : moment, text, [client], [])]
 }
 
-function toStep({ at, step }: RunMoment, text: string, nodes: readonly string[]): Step {
+function toStep({ at, step }: RunMoment, text: string, nodes: readonly string[], events: readonly number[]): Step {
   const marks = nodes.map((node): Mark => ({ is: 'label', look: 'notice', node, text: '', since: at }))
-  return { at, step, text, marks }
+  return { at, step, text, events, marks }
 }

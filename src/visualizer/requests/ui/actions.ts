@@ -9,7 +9,7 @@ import { listRequestSteps } from '../steps.ts'
 import { formatRequestLabel } from '../wording.ts'
 import { hidesVerdicts } from './view.ts'
 
-/** Selects a request in all views, and lists its way in the place of Why?. The steps could answer an open question. */
+/** Selects a request in all views, and lists its steps as Why? does. The steps could answer an open question. */
 export function followRequest(player: Player, id: string): void {
   leaveRequest(player)
   useUiStore.getState().select({ kind: 'op', id })
