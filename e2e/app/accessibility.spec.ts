@@ -169,7 +169,8 @@ for (const [screen, { viewport, ...options }] of Object.entries(screens)) {
     await expectUsableLayout(page, 'broken')
     if (screen === 'a projector') await expect.poll(() => findTextProblems(page)).toEqual([])
 
-    for (const name of drawerNames) {
+    // A class does not need the lecturer's saved work.
+    for (const name of drawerNames.filter((one) => !('query' in options) || one !== 'Your work')) {
       await openDrawer(page, name, 'Enter')
       await waitUntilReady(page)
       await expectUsableLayout(page, name)

@@ -10,7 +10,7 @@ import type { RunMoment } from '#engine/simulator/timeline.ts'
 import type { OperationRecord } from '#engine/simulator/world.ts'
 import type { RunListEntry } from '#visualizer/player/run-list.ts'
 import { formatTime } from '#visualizer/scene/text/format.ts'
-import { listJudgedRequests, type JudgedRequest, type RequestStatus } from './statuses.ts'
+import { isRisk, listJudgedRequests, type JudgedRequest, type RequestStatus } from './statuses.ts'
 import { formatOutcome, getShownValue } from './wording.ts'
 
 interface TimedRequest extends JudgedRequest {
@@ -83,7 +83,7 @@ function addTime(request: JudgedRequest, moment: RunMoment, durabilities: Durabi
 const isLost = ({ status }: JudgedRequest): boolean => status === 'lost'
 
 /** A risk comes and goes, so it is not compared. */
-const toResponse = (status: RequestStatus): RequestStatus => (status === 'atRisk' ? 'ok' : status)
+const toResponse = (status: RequestStatus): RequestStatus => (isRisk(status) ? 'ok' : status)
 
 /** The ids are equal, so the client and the time are. A key that the server has chosen is a part of the outcome. */
 function isSameRequest(a: OperationRecord, b: OperationRecord): boolean {

@@ -51,7 +51,9 @@ function listPossibleStatuses(end: TraceEventOf<'return'> | undefined): readonly
   if (!end) return ['waiting']
   if (end.outcome === 'unknown') return ['noResponse', 'late', 'sent']
   if (end.outcome === 'failed') return ['rejected']
-  return end.value === false ? ['ok', 'rejected', 'stale'] : ['ok', 'stale', 'atRisk', 'lost']
+  return end.value === false
+    ? ['ok', 'rejected', 'stale']
+    : ['ok', 'stale', 'atRisk', 'underReplicated', 'outOfReach', 'lost']
 }
 
 function checkStaleRead({ record, missed }: ListedRequest, ends: ReadonlyMap<string, TraceEventOf<'return'>>): void {

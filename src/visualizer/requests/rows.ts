@@ -6,7 +6,7 @@ import { formatRequestRange } from '#visualizer/captions/request-range.ts'
 import { getNodeName } from '#visualizer/scene/text/format.ts'
 import { formatShortRequest } from '#visualizer/scene/text/requests.ts'
 import { isHarmed, isUnsafe, type ListedRequest, type ListSource, type RequestGroup } from './list.ts'
-import { getSemantics } from './statuses.ts'
+import { getSemantics, isRisk } from './statuses.ts'
 import { describeMissedRequest, formatCounts, formatLoadLabel, formatOutcome, formatRequestLabel } from './wording.ts'
 
 export interface RequestRow {
@@ -54,8 +54,8 @@ function toSingleRow(request: ListedRequest, details: OperationTableRow | undefi
     op: record.op.id,
     client: getNodeName(plan, record.client),
     label: formatRequestLabel(record, plan),
-    // The details know the kind of risk, and whose row a read has returned.
-    outcome: details?.risk ? details.outcomeText : formatOutcome(request, plan),
+    // The details know whose row a read has returned.
+    outcome: details?.risk === 'foreign' ? details.outcomeText : formatOutcome(request, plan),
     tone: details?.risk === 'foreign' ? 'unsafe' : getTone([request]),
     note: getNote(request, details?.detail ?? '', plan),
     before,
@@ -66,7 +66,7 @@ function toSingleRow(request: ListedRequest, details: OperationTableRow | undefi
 function getNote({ record, status, missed }: ListedRequest, detail: string, plan: RunPlan): string {
   if (missed) return describeMissedRequest(missed, plan)
 
-  const needsDetail = status === 'lost' || status === 'atRisk' || status === 'noResponse' || status === 'late'
+  const needsDetail = status === 'lost' || isRisk(status) || status === 'noResponse' || status === 'late'
   const hasSteps = status === 'ok' && getSemantics(record, plan) === 'txn'
   if (detail && (needsDetail || hasSteps)) return detail
 
@@ -94,6 +94,6 @@ function toGroupRow(group: RequestGroup, plan: RunPlan): RequestRow {
 
 function getTone(requests: readonly ListedRequest[]): RequestRow['tone'] {
   if (requests.some(isUnsafe)) return 'unsafe'
-  if (requests.some((request) => isHarmed(request) || request.status === 'atRisk')) return 'warning'
+  if (requests.some((request) => isHarmed(request) || isRisk(request.status))) return 'warning'
   return requests.some(({ status }) => status === 'ok') ? 'good' : 'plain'
 }

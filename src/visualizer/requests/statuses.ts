@@ -9,8 +9,23 @@ import { wasResponseAwaited, type OperationRecord } from '#engine/simulator/worl
 import { findMissedRequest } from '#visualizer/results/marks/operation-halves.ts'
 import { isNoEffectResponse } from '#visualizer/scene/text/requests.ts'
 
+/** An acknowledged write that is not safe, but not lost either. */
+type RiskStatus = 'atRisk' | 'underReplicated' | 'outOfReach'
+
+export const isRisk = (status: RequestStatus): boolean =>
+  status === 'atRisk' || status === 'underReplicated' || status === 'outOfReach'
+
 /** `sent` is a request whose client expects no response. `late` got its response after the client had timed out. */
-export type RequestStatus = 'ok' | 'waiting' | 'sent' | 'late' | 'rejected' | 'noResponse' | 'atRisk' | 'stale' | 'lost'
+export type RequestStatus =
+  | 'ok'
+  | 'waiting'
+  | 'sent'
+  | 'late'
+  | 'rejected'
+  | 'noResponse'
+  | RiskStatus
+  | 'stale'
+  | 'lost'
 
 export interface JudgedRequest {
   readonly record: OperationRecord
@@ -62,8 +77,7 @@ function getSeenStatus(record: OperationRecord, plan: RunPlan): RequestStatus {
 
 function getWriteStatus(durability: WriteDurability | undefined): RequestStatus {
   const status = getDurabilityStatus(durability)
-  if (status === undefined || status === 'kept') return 'ok'
-  return status === 'lost' ? 'lost' : 'atRisk'
+  return status === undefined || status === 'kept' ? 'ok' : status
 }
 
 /** Returns the request that each stale read has missed, by the read's id. */

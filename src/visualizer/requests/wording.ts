@@ -1,3 +1,4 @@
+import { durabilityLabels } from '#engine/lib/durability-status.ts'
 import { countWithNoun } from '#engine/lib/format-text.ts'
 import { groupBy } from '#engine/lib/lists.ts'
 import { offers } from '#engine/simulator/capabilities.ts'
@@ -14,7 +15,9 @@ const statusLabels: Readonly<Record<RequestStatus, string>> = {
   ok: 'OK',
   sent: 'sent',
   late: 'late',
-  atRisk: 'at risk',
+  underReplicated: durabilityLabels.underReplicated,
+  atRisk: durabilityLabels.atRisk,
+  outOfReach: durabilityLabels.outOfReach,
   rejected: 'rejected',
   noResponse: 'without a response',
   stale: 'stale',
@@ -46,6 +49,8 @@ export function formatOutcome(request: JudgedRequest, plan: RunPlan): string {
       return isTransaction && offers(plan.protocol, 'serverState') ? 'rolled back' : 'rejected'
     case 'lost':
     case 'atRisk':
+    case 'underReplicated':
+    case 'outOfReach':
       return acknowledgedWriteOutcomes[request.status]
     case 'noResponse':
       return 'no response'
