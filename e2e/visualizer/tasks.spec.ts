@@ -19,7 +19,7 @@ test('a task that is set up and done by hand shows its answer, and stays ticked 
   await page.keyboard.press('2')
   await speedUpFrames(page)
   await skipUntilDone(page)
-  await expect(task(page)).toHaveText(/^Done:The coordinator times out and aborts/)
+  await expect(task(page)).toHaveText(/^Done:.+ The coordinator times out and aborts/)
   await page.reload()
   await waitUntilReady(page)
   await nextTask(page)

@@ -33,6 +33,14 @@ test('a menu is short, and starts with the likeliest fault', () => {
   expect(openMenu(link).labels).toEqual(['Cut', 'Cut S1 → S2 only', 'Cut S2 → S1 only', 'More'])
 })
 
+test('a Raft server that is not the leader offers a write, a read and its timeout at once', async () => {
+  const raft = await loadLibraryRunForTest('F1')
+  const { world } = advanceTestRunToMs(raft, 1)
+  const getActions = (of: StageClickTarget) => getMenuActions(of, world, raft.plan)
+  const labels = getMenuEntries(server, { plan: raft.plan, world, getActions }).map(({ label }) => label)
+  expect(labels).toEqual(expect.arrayContaining(['Write here…', 'Read here…', 'Time out now']))
+})
+
 test('the menu of a broken thing starts with its repair', () => {
   expect(openMenu(server, { do: 'crash', node: 'n1' }).labels[0]).toBe('Restart')
   expect(openMenu(server, { do: 'pause', node: 'n1' }).labels[0]).toBe('Resume')

@@ -36,10 +36,12 @@ export function SandboxSubtitle() {
 /** The title bar's controls for a sandbox: the cluster, if there is room, and the button for the tabs. */
 export function SandboxControls() {
   const sandbox = useClusterChoices()
+  // A comparison has no side panel.
+  const isComparing = usePlayerSelector((player) => player.getState().beside !== undefined)
   return (
     <>
       {sandbox && <ClusterButton sandbox={sandbox} />}
-      <DetailsButton />
+      {!isComparing && <DetailsButton />}
     </>
   )
 }

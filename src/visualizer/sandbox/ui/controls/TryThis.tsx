@@ -54,9 +54,9 @@ function TaskList({ sandbox, isCompact }: TaskListProps) {
   const { player, linkedTask: first = Math.max(0, firstOpen) } = useWorkspace()
 
   // A task stays when it is done, so that its answer can be read.
-  const [{ current, wasDone }, setChoice] = useState({ current: first, wasDone: answers[first] !== undefined })
+  const [current, setCurrent] = useState(first)
   const onChoose = (index: number) => {
-    setChoice({ current: index, wasDone: answers[index] !== undefined })
+    setCurrent(index)
     openDetailsForTask(tasks[index])
   }
 
@@ -77,12 +77,16 @@ function TaskList({ sandbox, isCompact }: TaskListProps) {
       <TaskRows noun="task" {...{ tasks, answers, current, onChoose }} showsOne>
         {(task, index) => {
           const answer = answers[index]
-          // A task that the user has chosen again shows what to do instead of its answer.
-          const text = answer && (isCompact || !wasDone) ? answer : task.text
           return (
             <>
               <p>
-                <Prose text={text} />
+                {/* The strip has room for only one of the two. */}
+                {!(answer && isCompact) && <Prose text={task.text} />}{' '}
+                {answer && (
+                  <span className="task-answer">
+                    <Prose text={answer} />
+                  </span>
+                )}
               </p>
               <TaskControls sandbox={sandbox} task={task} isDone={answer !== undefined} />
             </>

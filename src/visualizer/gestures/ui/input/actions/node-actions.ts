@@ -24,8 +24,6 @@ import { getClientRequestActions, getAdminActions, getServerRequestActions } fro
 
 /** A menu starts with at most this many of a node's own requests. */
 const MAX_MAIN_REQUESTS = 3
-/** A server's menu starts with this many of the requests that a client can send to it. */
-const MAX_SERVER_REQUESTS = 2
 
 export function getNodeMenuActions(
   node: NodeId,
@@ -44,7 +42,7 @@ export function getNodeMenuActions(
     ...lifecycleActions(view, hasDisk),
     ...crashWhileSendingActions(view, world, plan),
     ...operations.map((action, i) => mainIf(action.isNodeOperation === true && i < MAX_MAIN_REQUESTS, action)),
-    ...getServerRequestActions(node, world, plan).map((action, i) => mainIf(i < MAX_SERVER_REQUESTS, action)),
+    ...getServerRequestActions(node, world, plan),
     ...getNodeNetworkActions(node, world, plan),
     slowDownAction(view),
     ...clockActions(view, plan, usesClock),

@@ -10,8 +10,8 @@ import {
   getServerArgumentOptions,
   formatServerIdOrPair,
 } from '#visualizer/scene/text/server-arguments.ts'
-import { canSubmitOpFromForm, nextUniqueWriteValue } from '#visualizer/scene/text/requests.ts'
-import type { InterventionMenuAction, FormFieldSpec } from './menu-action.ts'
+import { canSubmitOpFromForm, isReadOnlyOp, nextUniqueWriteValue } from '#visualizer/scene/text/requests.ts'
+import { mainIf, type InterventionMenuAction, type FormFieldSpec } from './menu-action.ts'
 import { offers } from '#engine/simulator/capabilities.ts'
 import { hasNodeInitiatedCommands } from '#engine/simulator/protocol/applicable-settings.ts'
 import { appliesWithSettings } from '#engine/simulator/protocol/settings.ts'
@@ -27,10 +27,16 @@ export function getServerRequestActions(
   const [first] = clients
   if (first === undefined) return []
   const clientField = clients.length > 1 ? [buildNodeField('client', 'Client', clients, plan)] : []
-  return getOperations('client', world, plan).map((operation) => {
+  const operations = getOperations('client', world, plan)
+  // The menu starts with one update and one read.
+  const isRead = ({ op }: ProtocolOperationSpec) => isReadOnlyOp({ id: '', op }, plan.protocol)
+  const main = new Set([operations.find((operation) => !isRead(operation)), operations.find(isRead)])
+
+  return operations.map((operation) => {
     const form = [...clientField, ...buildOperationFields(operation, world, plan, server)]
     const here = { ...operation, label: `${operation.label} here` }
-    return buildAction(here, { do: 'op', client: first, op: operation.op, to: server }, form)
+    const action = buildAction(here, { do: 'op', client: first, op: operation.op, to: server }, form)
+    return mainIf(main.has(operation), action)
   })
 }
 
