@@ -34,7 +34,7 @@ test('a menu is short, and starts with the likeliest fault', () => {
 })
 
 test('a Raft server that is not the leader offers a write, a read and its timeout at once', async () => {
-  const raft = await loadLibraryRunForTest('F1')
+  const raft = await loadLibraryRunForTest('raft')
   const { world } = advanceTestRunToMs(raft, 1)
   const getActions = (of: StageClickTarget) => getMenuActions(of, world, raft.plan)
   const labels = getMenuEntries(server, { plan: raft.plan, world, getActions }).map(({ label }) => label)
