@@ -4,7 +4,6 @@ import type { Finding, ResultKind } from '#engine/simulator/protocol/results.ts'
 import { wasResponseAwaited, type OperationRecord } from '#engine/simulator/world.ts'
 import { describeClientRequest } from '#visualizer/captions/phrases.ts'
 import { describeIntervention } from '#visualizer/scene/text/intervention-labels.ts'
-import { isReadOnlyOp } from '#visualizer/scene/text/requests.ts'
 import { toCandidate, withAside, type Candidate } from './candidate.ts'
 import { findLastingHarm } from './choice/lasting-harm.ts'
 import { createContext, type Context } from './context.ts'
@@ -22,6 +21,7 @@ import { getAddedInterventions } from '#engine/simulator/scenario/user-edits.ts'
 import { uniqueBy, groupBy } from '#engine/lib/lists.ts'
 import { toRequestId } from '#engine/simulator/nodes/requests.ts'
 import { isMoreSevere } from './ranking.ts'
+import { isReadOnlyOp, isNoEffectResponse } from '../scene/text/requests.ts'
 
 /** Only the user's latest clicks get results, so that the answer does not keep the user waiting. */
 const MAX_CLICKS = 8
@@ -74,8 +74,14 @@ function chooseOutcomes(requests: readonly OperationRecord[], found: readonly Ca
   if (harmed.length > 0) return harmed.toSorted((a, b) => a.since - b.since).slice(0, 1)
 
   const last = requests.toSorted((a, b) => (a.returnedAt ?? Infinity) - (b.returnedAt ?? Infinity)).at(-1)
-  const success = last && requests.every(({ outcome }) => outcome === 'ok') && findSuccess(last, context)
+  const success = last && requests.every((request) => hasSucceeded(request, context)) && findSuccess(last, context)
   return success ? [success] : []
+}
+
+/** A compare-and-set that finds another value gets a response, but has no effect. */
+function hasSucceeded(request: OperationRecord, { plan }: Context): boolean {
+  const { semantics } = plan.protocol.operations.find(({ op }) => op === request.op.op) ?? {}
+  return request.outcome === 'ok' && !isNoEffectResponse(request, semantics)
 }
 
 /** A request that fails without the faults too is left to the run's own caption, which has the reason. */
