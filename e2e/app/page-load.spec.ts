@@ -36,14 +36,23 @@ test('pages without a run load no simulator', async ({ page }) => {
   }
 })
 
-for (const [screen, { viewport }] of Object.entries({ laptop, phone })) {
+/** Only this screen opens a sandbox with its tabs. */
+const monitor = { viewport: { width: 1920, height: 1080 } }
+
+for (const [screen, { viewport }] of Object.entries({ monitor, phone })) {
   test(`a sandbox requests all its parts together with the app on a ${screen}`, async ({ page }) => {
     await page.setViewportSize(viewport)
     const urls = recordRequests(page)
     const releaseApp = await holdBack(page, /\/assets\/app-.*js/)
     await page.goto('/algorithms/raft/', { waitUntil: 'commit' })
 
-    const parts = ['sandbox-page', 'StateTable', 'panels', ...(screen === 'laptop' ? ['AlgorithmTab'] : [])]
+    const parts = [
+      'sandbox-page',
+      'StateTable',
+      'panels',
+      'RequestList',
+      ...(screen === 'monitor' ? ['AlgorithmTab'] : []),
+    ]
     for (const part of parts) await expect.poll(() => urls.join()).toContain(`/${part}`)
     releaseApp()
     await waitUntilReady(page)
