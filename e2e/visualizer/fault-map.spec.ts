@@ -34,6 +34,8 @@ test('Try every crash shows where two-phase commit blocks, and a crash there giv
   await expect(page.locator('[data-result="blocked"]')).toContainText('S2 and S3 voted yes')
   await openDetails(page)
   await expect(page.getByRole('tab', { name: 'Guarantees' }).locator('[data-mark]')).toHaveAttribute('data-mark', '?')
+  // The third task is done.
+  await page.getByRole('button', { name: 'Next task' }).click()
   await page.getByRole('button', { name: 'Next task' }).click()
   await expect(page.getByRole('region', { name: 'Try this' })).toContainText('must wait until the coordinator returns')
   // The other lanes now show another run.
