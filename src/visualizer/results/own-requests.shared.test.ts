@@ -18,7 +18,7 @@ const OUTCOMES: Partial<Record<RequestResult['kind'], readonly OperationRecord['
 }
 
 function sendRequests(user: SandboxUser): void {
-  const requests = user.sandbox.requests.filter(({ createFaults, restartsRun }) => !createFaults && !restartsRun)
+  const requests = user.sandbox.requests.filter((request) => !request.createFaults && !request.restartsRun)
   for (const [index, request] of requests.slice(0, 2).entries()) {
     const entries = createRequestEntries(request, 70 + index, user.wait(20).player.world())
     if (entries.length > 0) user.player.intervene(...entries)

@@ -38,7 +38,9 @@ export function narrate(workspace: Workspace): () => void {
 
 function followResults(workspace: Workspace): () => void {
   const { player } = workspace
-  const update = (): undefined => void setResultQuery(player, findCaptionQuery(workspace))
+  const update = (): undefined => {
+    setResultQuery(player, findCaptionQuery(workspace))
+  }
 
   // Playback must not pass a fault before its steps are asked for.
   let passedCount = countPassedEntries(player)
@@ -64,7 +66,9 @@ const countPassedEntries = (player: Player): number =>
 function subscribeToNarration(player: Player, listener: () => void): () => void {
   let isSubscribed = true
   // The listener changes the player, which it must not do while the player is still notifying others.
-  const notify = (): undefined => void queueMicrotask(() => isSubscribed && listener())
+  const notify = (): undefined => {
+    queueMicrotask(() => isSubscribed && listener())
+  }
   const cleanups = [subscribeToOpenRun(player, ['result', 'limitTimes'], notify), subscribeThrottled(player, notify)]
   return () => {
     isSubscribed = false
