@@ -156,6 +156,6 @@ function describeSettings(at: Micros, { plan }: Context): readonly Remark[] {
   )
   return latest.slice(0, MAX_NAMED_SETTINGS).flatMap((entry) => {
     const label = describeIntervention(entry, plan)
-    return remark('detail', `an earlier action was “${label}”`, label)
+    return remark('detail', `an earlier action was “${label}”`, `Earlier: ${label}`)
   })
 }

@@ -71,7 +71,7 @@ test('a link to a stale read names it, with the setting, and not the failover', 
   const { player } = await openLinkedWorkspace(link)
   expect(await readHeadline({ player })).toEqual({
     name: 'Stale read',
-    tags: ['Set “Read mode” to local'],
+    tags: ['Earlier: Set “Read mode” to local'],
     text: 'S2 answers Ana’s “read x” with 1, although Ana’s x = 2 had already been acknowledged.',
   })
 })
