@@ -95,6 +95,12 @@ const moves = fc.array(
   { minLength: 2, maxLength: 6 },
 )
 
+/** The second kill must replace the requests of the first, which a link does not tell from the user's. */
+const twoKillsAroundReload = [
+  { name: 'killOrRestart', choice: 1, before: 'pauses' } as const,
+  { name: 'killOrRestart', choice: 2, before: 'reloads' } as const,
+]
+
 test.each(['raft', 'last-write-wins', 'two-phase-commit', 'fencing-tokens', 'paxos'])(
   'in %s, a run has the same result whether it is paused, reloaded or shared on the way',
   async (slug) => {
@@ -118,7 +124,7 @@ test.each(['raft', 'last-write-wins', 'two-phase-commit', 'fencing-tokens', 'pax
         expect(getScript(shared)).toEqual(getScript(steady))
       }
     })
-    await fc.assert(property, { numRuns: 4 })
+    await fc.assert(property, { numRuns: 5, examples: [[twoKillsAroundReload]] })
   },
 )
 
