@@ -1,6 +1,8 @@
 import type { Intervention } from '#engine/simulator/faults/interventions.ts'
 import type { RunListEntry } from './run-list.ts'
 import type { Micros } from '#engine/simulator/protocol.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
+import { canonicalJson } from '#engine/lib/json-equality.ts'
 
 /** Where a script entry of a sandbox comes from, if the user did not put it there in this tab. */
 type Origin =
@@ -11,7 +13,7 @@ type Origin =
   /** A fault that was moved to the start of an algorithm that runs only once. */
   | 'moved'
 
-/** A traffic log as plain data. An entry is named by its JSON text. */
+/** A traffic log as plain data. An entry is named by `toKey`. */
 export interface TrafficRecord {
   /** The origin of each entry, and the fault or repair that an added request follows. */
   origins: Record<string, { readonly origin: Origin; readonly action?: string | undefined }>
@@ -21,6 +23,9 @@ export interface TrafficRecord {
 
 /** The way in which the Drop tool has got a message to drop. `script` has the request that it has added. */
 type DropPreparation = { readonly is: 'rewind' } | { readonly is: 'request'; readonly script: readonly Intervention[] }
+
+/** A link does not keep the order of an entry's fields. */
+const toKey = memoizeWeak((entry: Intervention): string => canonicalJson(entry))
 
 const listRequests = (script: readonly Intervention[]) => script.filter((entry) => entry.do === 'op')
 
@@ -43,22 +48,22 @@ export class TrafficLog {
 
   /** `action` is the fault or repair whose effect added requests show. */
   add(entries: readonly Intervention[], origin: Origin, action?: Intervention): void {
-    for (const entry of entries) this.record.origins[JSON.stringify(entry)] = { origin, action: JSON.stringify(action) }
+    for (const entry of entries) this.record.origins[toKey(entry)] = { origin, action: action && toKey(action) }
   }
 
   /** Treats a script, which has replaced the user's, as the user's own. */
   adopt(script: readonly Intervention[]): void {
-    for (const entry of script) delete this.record.origins[JSON.stringify(entry)]
+    for (const entry of script) delete this.record.origins[toKey(entry)]
     this.record.count = undefined
   }
 
   getOrigin(entry: Intervention): Origin | undefined {
-    return this.record.origins[JSON.stringify(entry)]?.origin
+    return this.record.origins[toKey(entry)]?.origin
   }
 
   /** Returns true if `request` was added to show the effect of `action`. */
   follows(request: Intervention, action: Intervention): boolean {
-    return this.record.origins[JSON.stringify(request)]?.action === JSON.stringify(action)
+    return this.record.origins[toKey(request)]?.action === toKey(action)
   }
 
   /** Returns the number of requests so far. A run from a link continues after the requests in its script. */
