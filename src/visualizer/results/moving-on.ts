@@ -7,6 +7,7 @@ import type { PlaybackStep } from '../player/steps.ts'
 import { getCaptionStep, getPlayerCaption, isSteppedTo } from '../captions/playback-caption.ts'
 import { isEndlessRun } from '#engine/simulator/run/extension.ts'
 import { type FaultAnswer, type Result, UNSAFE_KINDS, type RequestResult } from './result.ts'
+import { isFaultOrRepair } from '#engine/simulator/faults/interventions.ts'
 
 /** Returns the edit's result for the figures, `null` if it has none yet, or `undefined` if the caption names a violation instead. */
 export function findDrawnResult(player: Player, answer: FaultAnswer | undefined): Result | null | undefined {
@@ -67,6 +68,7 @@ export function hasActedSince(player: Player, since: Micros, blockedId?: string)
     .operations.find(({ op, returnedAt }) => op.id === blockedId && returnedAt === undefined)
 
   return getAddedInterventions(player.run().plan).some((entry) => {
+    if (isFaultOrRepair(entry)) return false
     if (blocked && entry.do === 'op' && entry.client === blocked.client) return false
 
     const at = msToMicros(entry.atMs)
