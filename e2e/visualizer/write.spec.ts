@@ -49,6 +49,16 @@ test('a lecturer repairs a module, returns to it and shares it', async ({ page, 
   })
 })
 
+test('a link to a module that no longer runs leads to its text', async ({ page }) => {
+  const [link] = readFileSync('src/app/ui/compatibility/1.4/refused-modules.txt', 'utf8').match(/#.+/)!
+  await page.goto(`write/${link}`)
+  await click(page, 'Run the algorithm')
+  await page.getByRole('alert').filter({ hasText: 'cannot run' }).getByRole('button', { name: 'Edit code' }).click()
+
+  await expect(page.getByRole('alert')).toContainText('Line 24')
+  await expect(page.getByRole('textbox', { name: 'Algorithm code' })).toContainText('weight **= position')
+})
+
 test('two tabs share the text that is not applied yet', async ({ page, context }) => {
   const editor = (tab: Page) => tab.getByRole('textbox', { name: 'Algorithm code' })
   const other = await context.newPage()

@@ -32,7 +32,7 @@ async function openRun({ pathname, searchParams, hash }: URL): Promise<Workspace
   if (section === 'editor')
     return (await import('#visualizer/sandbox/ui/controls/workspaces.ts')).openSandboxOnSetupTab()
   if (section === 'write')
-    return (await import('#visualizer/sandbox/ui/code-change/modules.ts')).openModulePage(searchParams.get('starter'))
+    return (await import('#visualizer/sandbox/ui/code-change/modules.ts')).openModulePage(searchParams)
 
   const program = searchParams.get('workshop') ?? (section === 'challenges' ? pathname : null)
   if (program !== null) return openProgramLazily(program)

@@ -1,7 +1,7 @@
 import { resolveNamesInLecture } from '#protocols/catalog/names.ts'
 import { isRecord } from '#engine/simulator/scenario/errors.ts'
 import { parseLecture, type Lecture, type LecturePart } from '#visualizer/share/lecture/schema.ts'
-import { describeLinkErrorInFile, ShareLinkError } from '#visualizer/share/link/error.ts'
+import { describeLinkErrorInFile, RefusedModuleError, ShareLinkError } from '#visualizer/share/link/error.ts'
 import { FileOpenError } from '#visualizer/share/ui/saved-work/file-open-error.ts'
 import { toFileError, parseJsonFile } from '#visualizer/share/ui/saved-work/workspace-file.ts'
 import { preloadPartInfo } from './part-info.ts'
@@ -39,7 +39,12 @@ export async function readLectureFile(content: string, file: string): Promise<Le
  * `ScenarioError` if not, and `AbortError` if cancelled.
  */
 export async function validateLecturePart(part: LecturePart, task: LongTaskContext): Promise<void> {
-  // Built-in scenarios were already checked at build time.
-  if (part.run !== undefined) await openCustomRun(part.run, task)
-  await preloadPartInfo(part, task.signal)
+  try {
+    // Built-in scenarios were already checked at build time.
+    if (part.run !== undefined) await openCustomRun(part.run, task)
+    await preloadPartInfo(part, task.signal)
+  } catch (error) {
+    // The other parts must still open, and this one keeps its code.
+    if (!(error instanceof RefusedModuleError)) throw error
+  }
 }

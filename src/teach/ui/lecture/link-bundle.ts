@@ -1,4 +1,9 @@
-import { COPY_LINK_AGAIN_HINT, toShareLinkError, ShareLinkError } from '#visualizer/share/link/error.ts'
+import {
+  COPY_LINK_AGAIN_HINT,
+  RefusedModuleError,
+  toShareLinkError,
+  ShareLinkError,
+} from '#visualizer/share/link/error.ts'
 import { isSameLecture, type Lecture } from '#visualizer/share/lecture/schema.ts'
 import {
   decodeLectureWithProgress,
@@ -7,7 +12,7 @@ import {
   withoutImages,
 } from '#visualizer/share/link/lecture-link.ts'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
-import { openLinkedWorkspace, type Workspace } from '#visualizer/player/ui/state/workspace.ts'
+import { openDefaultScenario, openLinkedWorkspace, type Workspace } from '#visualizer/player/ui/state/workspace.ts'
 import { withPartNumber, parseLecturePartIndex } from './lecture-url.ts'
 import { openLectureAtSlide } from './part-workspace.ts'
 import { useLecturePosition } from '#visualizer/player/ui/state/lecture-position.ts'
@@ -31,19 +36,19 @@ export async function openShareLinkBundle(link: string): Promise<Workspace> {
   if (!part)
     throw new ShareLinkError('The link points to a part of the lecture that does not exist.', COPY_LINK_AGAIN_HINT)
 
-  const workspace = (await resumeExercise(lecture, partIndex)) ?? (await openOrResumePart(lecture, partIndex))
   const isWholeLecture = requested < 0
-  if (isWholeLecture) {
-    await openInEditor(lecture)
-    return workspace
-  }
+  if (isWholeLecture) return openWholeLecture(lecture)
 
+  const workspace = await openOrResumePart(lecture, partIndex)
   const needsNotice = !part.goal && !useUiStore.getState().isPresenting
   return needsNotice ? { ...workspace, ...getExerciseNotice(lecture) } : workspace
 }
 
 /** Restores the slide and answers when returning to the current part, e.g. with the Back button. */
-function openOrResumePart(lecture: Lecture, partIndex: number): Promise<Workspace> {
+async function openOrResumePart(lecture: Lecture, partIndex: number): Promise<Workspace> {
+  const exercise = await resumeExercise(lecture, partIndex)
+  if (exercise) return exercise
+
   const { lecture: current, part, slide, answers } = useLecturePosition.getState()
   const isCurrent = part === partIndex && current !== null && isSameLecture(current, lecture)
   return isCurrent
@@ -51,7 +56,13 @@ function openOrResumePart(lecture: Lecture, partIndex: number): Promise<Workspac
     : openLectureAtSlide(lecture, partIndex)
 }
 
-async function openInEditor(lecture: Lecture): Promise<void> {
+/** Opens a lecture's editor, and returns the workspace behind it. */
+async function openWholeLecture(lecture: Lecture): Promise<Workspace> {
+  const workspace = await openOrResumePart(lecture, 0).catch((error: unknown) => {
+    if (!(error instanceof RefusedModuleError)) throw error
+    return openDefaultScenario()
+  })
+
   try {
     await forEachWithProgress(lecture.parts, (part, _, task) => validateLecturePart(part, task))
   } catch (error) {
@@ -60,6 +71,7 @@ async function openInEditor(lecture: Lecture): Promise<void> {
 
   const { editSharedLecture } = await import('./editor/store.ts')
   await editSharedLecture(lecture)
+  return workspace
 }
 
 const decodeWithProgress = (link: string): Promise<Lecture> =>

@@ -22,6 +22,16 @@ export class ShareLinkError extends Error {
   }
 }
 
+/** A stored run's module has a mistake that an earlier version may have accepted. The user can still get its text. */
+export class RefusedModuleError extends ShareLinkError {
+  readonly module: string
+
+  constructor({ message }: ProtocolError, module: string) {
+    super('The algorithm’s code cannot run.', message)
+    this.module = module
+  }
+}
+
 export const COPY_LINK_AGAIN_HINT = 'Copy the whole link again.'
 export const SAVE_AS_FILE_HINT = 'Save the run as a file instead.'
 export const RELOAD_PAGE_HINT = 'Reload the page or update Faultline, then open the link again.'
@@ -33,8 +43,12 @@ export function describeLinkErrorInFile(file: string, path: string, { problem, r
   return `“${file}” cannot be opened because the link at ${path} is invalid. ${problem} ${fileRemedy}`
 }
 
-/** Converts a `ScenarioError` or a mistake in changed code to a `ShareLinkError`. Returns other errors unchanged. */
-export function toShareLinkError(error: unknown): unknown {
+/**
+ * Converts a `ScenarioError` or a mistake in a user's code to a `ShareLinkError`. Returns other errors unchanged.
+ * `module` is that of the run, if it has one.
+ */
+export function toShareLinkError(error: unknown, module?: string): unknown {
+  if (error instanceof ProtocolError && module !== undefined) return new RefusedModuleError(error, module)
   if (error instanceof ProtocolError) return new ShareLinkError('The link’s code cannot run.', error.message)
   if (!(error instanceof ScenarioError)) return error
   return new ShareLinkError(

@@ -4,6 +4,7 @@ import { Icon } from '#visualizer/base/ui/components/Icon.tsx'
 import { formatEpochDay } from '#visualizer/base/ui/browser/epoch-day.ts'
 import { usePartInfo, usePartTitle, getPartMinutes } from '../part-info.ts'
 import { openExerciseGradebook } from '../exercise/gradebook.ts'
+import { openLecturePart } from '../part-workspace.ts'
 import { PartThumbnail } from '../PartThumbnail.tsx'
 import { type PartItem, updateLecturePart, removeLecturePart, movePartByOne, offerEditorUndo } from './store.ts'
 import { showOpenError } from '#visualizer/share/ui/link/link-checks.ts'
@@ -100,7 +101,10 @@ export function PartRow({ item, number, isLast }: PartRowProps) {
       {info === null && (
         <p className="p-2 text-14">
           This part is corrupted or was created with a different version of Faultline. Remove it, or save the lecture
-          for later.
+          for later.{' '}
+          <Button variant="outline" onClick={() => void openLecturePart(part).catch(showOpenError)}>
+            Show the cause
+          </Button>
         </p>
       )}
       {part.note !== undefined && !isOpen && (

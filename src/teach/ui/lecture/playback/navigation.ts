@@ -4,6 +4,8 @@ import { getSlideAction, locateSlideStops, type Slide } from '#teach/lecture/sli
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import type { WorkspaceOpener, Workspace } from '#visualizer/player/ui/state/workspace.ts'
 import { stepLogOrder } from '#visualizer/panels/ui/logs/view-state.ts'
+import { ShareLinkError } from '#visualizer/share/link/error.ts'
+import { showOpenError } from '#visualizer/share/ui/link/link-checks.ts'
 import { markWorkspaceSaved } from '#visualizer/share/ui/saved-work/unsaved-changes.ts'
 import { findEditedAttemptIndex } from '#visualizer/lessons/ui/lesson/goal/attempt.ts'
 import { getLimitTime } from '#visualizer/sandbox/ui/controls/limits.ts'
@@ -171,19 +173,23 @@ async function jumpToSlide(workspace: Workspace, index: number, show: ShowWorksp
   useLecturePosition.setState({ slide: index })
 }
 
-/** Opens the nearest part in this direction that can be downloaded. */
+/** Opens the nearest part in this direction that can be opened. */
 async function goToAdjacentPart(show: ShowWorkspaceCallback, direction: 1 | -1): Promise<void> {
   const { lecture } = getRunningLecture()
   const adjacent = useLecturePosition.getState().part + direction
   const pickSlide = direction === 1 ? undefined : (slides: readonly Slide[]) => slides.length - 1
 
-  let index = adjacent
-  while (lecture.parts[index] && !(await goToLecturePart(lecture, index, show, pickSlide))) index += direction
-  if (index !== adjacent) reportMissingParts(adjacent, index - direction)
+  const missing: number[] = []
+  for (let index = adjacent; lecture.parts[index]; index += direction) {
+    const outcome = await goToLecturePart(lecture, index, show, pickSlide)
+    if (outcome === 'shown') break
+    if (outcome === 'missing') missing.push(index)
+  }
+  if (missing.length > 0) reportMissingParts(Math.min(...missing), Math.max(...missing))
 }
 
 function reportMissingParts(from: number, to = from): void {
-  const parts = from === to ? `Part ${from + 1}` : `Parts ${Math.min(from, to) + 1} to ${Math.max(from, to) + 1}`
+  const parts = from === to ? `Part ${from + 1}` : `Parts ${from + 1} to ${to + 1}`
   showToast(`${parts} could not be downloaded. Check your connection.`)
 }
 
@@ -238,27 +244,31 @@ export async function resumeExercise(lecture: Lecture, partIndex: number): Promi
   return (await import('./exercise-work.ts')).openExerciseWork(lecture, partIndex)
 }
 
-/** Returns false if the part could not be downloaded. The current slide then stays. */
+/** If the part could not be downloaded or its link is invalid, the user is told, and the current slide stays. */
 export async function goToLecturePart(
   lecture: Lecture,
   partIndex: number,
   show: ShowWorkspaceCallback,
   pickSlide?: (slides: readonly Slide[]) => number,
   answers?: LecturePosition['answers'],
-): Promise<boolean> {
-  if (isOpening) return true
+): Promise<'shown' | 'missing' | 'invalid'> {
+  if (isOpening) return 'shown'
   isOpening = true
   try {
     const part = lecture.parts[partIndex]
     if (part && (await download?.(part)) === false) {
       reportMissingParts(partIndex)
-      return false
+      return 'missing'
     }
 
     await show(
       (await resumeExercise(lecture, partIndex)) ?? (await openLectureAtSlide(lecture, partIndex, pickSlide, answers)),
     )
-    return true
+    return 'shown'
+  } catch (error) {
+    if (!(error instanceof ShareLinkError)) throw error
+    await showOpenError(error)
+    return 'invalid'
   } finally {
     isOpening = false
   }

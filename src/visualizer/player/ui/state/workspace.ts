@@ -141,7 +141,7 @@ async function createValidatedRun(
     await simulateRunWithProgress(run, task)
     return run
   } catch (error) {
-    throw toShareLinkError(error)
+    throw toShareLinkError(error, scenario.module)
   }
 }
 

@@ -29,7 +29,11 @@ export function ModuleMenu({ onPickFile, ...props }: ModuleMenuProps) {
       <DropdownMenuItem title="Open a file…" onAction={onPickFile} />
       <DropdownMenuGroup title="Starters">
         {starters.map(({ slug, name }) => (
-          <DropdownMenuItem key={slug} title={name} onAction={() => open(() => openModulePage(slug))} />
+          <DropdownMenuItem
+            key={slug}
+            title={name}
+            onAction={() => open(() => openModulePage(new URLSearchParams({ starter: slug })))}
+          />
         ))}
       </DropdownMenuGroup>
     </PopoverMenu>

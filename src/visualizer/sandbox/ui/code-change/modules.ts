@@ -7,16 +7,28 @@ import { untrustedInputLimits } from '#engine/simulator/scenario/input-limits.ts
 import { closeExplore, openInspector } from '#visualizer/player/ui/state/actions/inspector.ts'
 import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
 import { openSandbox } from '#visualizer/sandbox/ui/controls/workspaces.ts'
+import { useRefusedModule } from '#visualizer/share/ui/link/refused-module.ts'
 import { FileOpenError } from '#visualizer/share/ui/saved-work/file-open-error.ts'
 import { loadWork } from '#visualizer/share/ui/saved-work/work-store.ts'
 import { readFileText } from '#visualizer/base/ui/browser/file-text.ts'
 import { askForConsent } from './consent.tsx'
 import { toCodeProblem, useRejectedCode, assertShareable } from './problem.ts'
-import { approveCode, getCodeId, findAppliedCode, codeDrafts, NOT_RUNNING, rememberAppliedCode } from './storage.ts'
+import {
+  approveCode,
+  getCodeId,
+  findAppliedCode,
+  findModuleTitle,
+  codeDrafts,
+  NOT_RUNNING,
+  rememberAppliedCode,
+} from './storage.ts'
 
-/** Opens the page `/write/`: the starter `slug`, or else the module that the user edited last, or else the first starter. */
-export async function openModulePage(slug: string | null): Promise<Workspace> {
-  const named = starters.find((starter) => starter.slug === slug)
+/** Opens the page `/write/`: the module that `query` names, or else the one that the user edited last, or else a starter. */
+export async function openModulePage(query: URLSearchParams): Promise<Workspace> {
+  const refused = query.has('refused') && useRefusedModule.getState().text
+  if (refused) return openModule(refused, findModuleTitle(refused))
+
+  const named = starters.find((starter) => starter.slug === query.get('starter'))
   const [latest] = named ? [] : await listEditedModules()
   return latest ? latest.open() : runModule((named ?? starters[0])?.text ?? '')
 }

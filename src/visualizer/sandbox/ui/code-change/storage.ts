@@ -44,9 +44,11 @@ export const codeDrafts = keepWorkById<string | undefined>({
   initial: undefined,
 })
 
-/** Returns the title in a module's draft, or else a general name. */
-export const findDraftTitle = (codeId: string): string =>
-  /\btitle: ['"]([^'"\n]{1,80})/.exec(codeDrafts.at(codeId).read() ?? '')?.[1] ?? 'an algorithm'
+/** Returns the title in the text of a module that may not load, or else a general name. */
+export const findModuleTitle = (text: string): string =>
+  /\btitle: ['"]([^'"\n]{1,80})/.exec(text)?.[1] ?? 'an algorithm'
+
+export const findDraftTitle = (codeId: string): string => findModuleTitle(codeDrafts.at(codeId).read() ?? '')
 
 /** Tells the other tabs that run the code `fromId` that their draft was applied, and not discarded. */
 export const lastApplied = keep('last-applied', 'browser', v.object({ fromId: v.string(), text: v.string() }))

@@ -1,6 +1,6 @@
 import { ScenarioError } from '#engine/simulator/scenario/errors.ts'
 import type { Run } from '#engine/run/run.ts'
-import { ShareLinkError } from '#visualizer/share/link/error.ts'
+import { RefusedModuleError, ShareLinkError } from '#visualizer/share/link/error.ts'
 import { FileOpenError } from '#visualizer/share/ui/saved-work/file-open-error.ts'
 import { hasUnsavedChanges } from '#visualizer/share/ui/saved-work/unsaved-changes.ts'
 import { isAbortError } from '#visualizer/player/ui/state/scheduling/long-task.ts'
@@ -10,6 +10,7 @@ import { getWorkspaceTitle } from '#visualizer/player/ui/state/shared-workspace.
 import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
 import { getSaveWarning } from '#visualizer/player/ui/state/work-storage.ts'
 import { setCollapsibleOpen } from '#visualizer/base/ui/components/Collapsible.tsx'
+import { offerRefusedModule } from './refused-module.ts'
 
 /** Calls `replace`, asking first only if unsaved changes would be lost because storage has failed. */
 export async function confirmReplaceWorkspace(
@@ -36,6 +37,8 @@ function showLinkForm(): void {
 /** Shows a file, link or scenario error to the user. Ignores aborts and rethrows other errors. */
 export function reportOpenError(error: unknown): void {
   if (isAbortError(error)) return
+  if (error instanceof RefusedModuleError) return offerRefusedModule(error)
+
   const { drawer, setNotice, showToast } = useUiStore.getState()
   const isFile = error instanceof FileOpenError
   if (!isFile && !(error instanceof ShareLinkError) && !(error instanceof ScenarioError)) throw error

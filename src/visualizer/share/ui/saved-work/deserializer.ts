@@ -10,7 +10,8 @@ import {
 import { applyScenarioVariant, parseScenario, withoutPausePoints } from '#engine/simulator/scenario/parser.ts'
 import { msToMicros } from '#engine/simulator/protocol.ts'
 import type { Scenario } from '#engine/simulator/scenario/schema.ts'
-import { describeLinkErrorInFile, ShareLinkError } from '#visualizer/share/link/error.ts'
+import { ProtocolError } from '#engine/simulator/protocol/error.ts'
+import { describeLinkErrorInFile, RefusedModuleError, ShareLinkError } from '#visualizer/share/link/error.ts'
 import { openShareLink } from '#visualizer/share/link/share-link.ts'
 import type { RunListEntry } from '#visualizer/player/run-list.ts'
 import { getRunLetter } from '#visualizer/player/edits.ts'
@@ -51,7 +52,7 @@ import { updateOpenRun } from '#visualizer/player/ui/state/open-run.ts'
 import { recordSenders } from '#visualizer/player/request-senders.ts'
 import type { Sender } from '#visualizer/share/link/codec/actions.ts'
 
-/** Opens the text of a saved workspace or scenario file. Throws `FileOpenError` if any part of it is invalid. */
+/** Opens the text of a saved workspace or scenario file. Throws as `restoreWorkspace` does. */
 export async function openFileText(content: string, file: string): Promise<Workspace> {
   const parsed = parseWorkspaceOrScenario(content, file)
   if ('faultline' in parsed) {
@@ -60,7 +61,7 @@ export async function openFileText(content: string, file: string): Promise<Works
     markWorkspaceSaved(workspace)
     return workspace
   }
-  return withFilePath(file, '', async () => {
+  return withFilePath({ file, module: parsed.module }, '', async () => {
     const opensAt = msToMicros(Number(parsed.recording?.['opensAtMs'] ?? 0))
     const workspace = await createUserWorkspace(parsed, await loadProtocolFor(parsed), opensAt)
     // No URL can hold a recording, so a reload needs an autosave.
@@ -70,17 +71,19 @@ export async function openFileText(content: string, file: string): Promise<Works
 }
 
 /**
- * Restores all runs, paused at the saved moment. Throws `FileOpenError`, using `name` in the message.
+ * Restores all runs, paused at the saved moment. Throws `FileOpenError`, using `name` in the message, or
+ * `RefusedModuleError`.
  *
  * `isOwn` means that this browser stored the data. A run that exceeds its step budget is then opened partially.
  */
 export async function restoreWorkspace(file: WorkspaceFile, name: string, isOwn = false): Promise<Workspace> {
   const { origin: savedOrigin, runs, shown, moment, movedNodes } = file
-  const { origin, isPreset, protocol } = await withFilePath(name, 'origin', () => loadOrigin(savedOrigin))
+  const source = { file: name, module: typeof savedOrigin === 'string' ? undefined : savedOrigin.module }
+  const { origin, isPreset, protocol } = await withFilePath(source, 'origin', () => loadOrigin(savedOrigin))
   const entries: RunListEntry[] = []
   let steps = 0
   await forEachWithProgress(runs, async (saved, index, task) => {
-    const entry = await withFilePath(name, `runs[${index}]`, () =>
+    const entry = await withFilePath(source, `runs[${index}]`, () =>
       restoreRun(saved, index, { origin, protocol }, task, isOwn),
     )
     entries.push(entry)
@@ -168,11 +171,22 @@ async function loadSavedScenario({ scenario }: SavedRun): Promise<{ scenario: Sc
   return { scenario, authored: withoutPausePoints(scenario) }
 }
 
-/** Runs `open`, converting its errors to a `FileOpenError` that names the JSON `path`. */
-async function withFilePath<Result>(file: string, path: string, open: () => Promise<Result>): Promise<Result> {
+interface FileSource {
+  readonly file: string
+  readonly module: string | undefined
+}
+
+/** Runs `open`, converting its errors to a `FileOpenError` that names the JSON `path`, unless the module is at fault. */
+async function withFilePath<Result>(
+  { file, module }: FileSource,
+  path: string,
+  open: () => Promise<Result>,
+): Promise<Result> {
   try {
     return await open()
   } catch (error) {
+    if (error instanceof RefusedModuleError) throw error
+    if (error instanceof ProtocolError && module !== undefined) throw new RefusedModuleError(error, module)
     if (error instanceof ShareLinkError)
       throw new FileOpenError(describeLinkErrorInFile(file, `${path}.scenario`, error))
     throw toFileError(file, error, path)
