@@ -53,7 +53,7 @@ async function runUnitTests(files, env) {
   if (stale) return `no test file matches '${stale}'. Update scripts/test/soak.mjs.`
   rmSync(join(root, report), { force: true })
   const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`]
-  const problem = await runScript(['unit', '--', ...files, ...reporters, '--testTimeout=0'], {
+  const problem = await runScript(['unit', '--', ...files, ...reporters, '--testTimeout=0', '--hookTimeout=0'], {
     PROPERTY_SEED: 'random',
     ...env,
   })
