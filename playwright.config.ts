@@ -1,13 +1,14 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import { register } from 'node:module'
+import { registerHooks } from 'node:module'
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { defineConfig } from '@playwright/test'
 import { findBrowser } from './scripts/test/browsers.mjs'
 import { root } from './scripts/process.mjs'
 import { findFreePort } from './e2e/free-port.ts'
+import { load } from './e2e/source-loader.mjs'
 
-register('./e2e/source-loader.mjs', import.meta.url)
+registerHooks({ load })
 
 // Workers also load this file. They inherit the environment, so they get the same port and browser.
 process.env['E2E_PORT'] ??= String(await findFreePort())
