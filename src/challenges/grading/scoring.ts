@@ -1,4 +1,5 @@
 import type { CodingChallenge, FaultPatternId } from '#challenges/levels/challenge.ts'
+import { getIdRangesScope } from '#challenges/program-tests/id-ranges.ts'
 import { countWithNoun, plural } from '#engine/lib/format-text.ts'
 import { formatNumber } from '#visualizer/captions/metrics.ts'
 import type { RequirementResult } from '#visualizer/lessons/submission.ts'
@@ -127,7 +128,7 @@ function scoreCombinedRuns({ results, explain }: Scoring): Outcome {
 
   if (count(false) > 0) return explain(0, lead, runs)
   if (undecided > 0) return explain(isKnownWrong(results) ? 0 : null, lead, runs)
-  return explain(1, lead, runs)
+  return explain(1, [lead, getIdRangesScope(runs[0]?.verdicts)].filter(Boolean).join(' '), runs)
 }
 
 function scoreSearch({ challenge, results, explain }: Scoring, combined: Outcome): Outcome {

@@ -1,6 +1,7 @@
 import type { FaultPatternId, CodingChallenge } from '#challenges/levels/challenge.ts'
 import type { Protocol } from '#engine/simulator/protocol.ts'
 import { runGradingTestCases, type GradedRun } from '#challenges/program-tests/grade.ts'
+import { ID_RANGES_CHECK_ID } from '#challenges/program-tests/id-ranges.ts'
 
 /** The requirements that consist of test cases, in the order in which they are listed. */
 export const testCaseGroups = [
@@ -75,7 +76,8 @@ export const isLivenessGuarantee = (id: CodingChallenge['guarantees'][number]): 
 
 /**
  * Returns the challenge for running one test case on its own. Its final test case injects no faults. Guarantees about
- * the end of a run are left to the combined runs, or a program that violates one would fail every test case.
+ * the end of a run or about later requests are left to the combined runs, or a program that violates one would
+ * fail every test case.
  */
 function toIsolatedChallenge(challenge: CodingChallenge): CodingChallenge {
   const { finalCase, quorum, requests, guarantees } = challenge
@@ -83,7 +85,7 @@ function toIsolatedChallenge(challenge: CodingChallenge): CodingChallenge {
   return {
     ...challenge,
     finalCase: groupsByTestCase[finalCase] ? faultFree : finalCase,
-    guarantees: guarantees.filter((id) => !isLivenessGuarantee(id)),
+    guarantees: guarantees.filter((id) => !isLivenessGuarantee(id) && id !== ID_RANGES_CHECK_ID),
   }
 }
 

@@ -124,4 +124,9 @@ export type FaultPatternId =
   | 'lastCaptain'
 
 /** The id of a checker that grades a challenge. */
-export type ChallengeCheckId = OptionalCheckId | 'linearizable' | 'acked-writes-survive' | 'one-leader-per-term'
+export type ChallengeCheckId =
+  | OptionalCheckId
+  | 'linearizable'
+  | 'acked-writes-survive'
+  | 'one-leader-per-term'
+  | 'id-ranges'

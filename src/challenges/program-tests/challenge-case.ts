@@ -9,11 +9,13 @@ import type { ProblemRequest } from '#visualizer/panels/explore/loader.ts'
 import { findRunViolations } from '#engine/explore/report/run-end.ts'
 import { findChallengeForScenario } from './base-scenario.ts'
 import { gradeChallengeScenario } from './grade.ts'
+import { ID_RANGES_CHECK_ID } from './id-ranges.ts'
 import { getFaultModel } from './search/fault-model.ts'
 
 export const listExploredGuarantees = ({ guarantees }: CodingChallenge): readonly string[] => [
   NO_PROGRAM_ERRORS_CHECK_ID,
-  ...guarantees,
+  // This check needs more requests than a case has.
+  ...guarantees.filter((id) => id !== ID_RANGES_CHECK_ID),
 ]
 
 /** Returns the case for a scenario. If it is a run of a challenge, the guarantees are those of the challenge. */

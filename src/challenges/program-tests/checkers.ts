@@ -23,6 +23,7 @@ import { NO_PROGRAM_ERRORS_CHECK_ID } from '#engine/simulator/program/user-progr
 import { memoizeWeak } from '#engine/lib/memoize.ts'
 import type { ChallengeCheckId, CodingChallenge } from '#challenges/levels/challenge.ts'
 import { getUnansweredLimit } from './client-driver.ts'
+import { createIdRangesChecker } from './id-ranges.ts'
 
 /** Returns the checker suite for grading a student's program, including the optional checks. */
 
@@ -32,10 +33,14 @@ export const getGradingCheckerSuite = memoizeWeak((protocol: Protocol): CheckerR
 
 /** Builds the checker for each guarantee, or `undefined` if it is not required of this program. */
 const checkerFactories: Readonly<
-  Record<ChallengeCheckId, (context: OptionalCheckerContext, challenge: CodingChallenge) => Checker | undefined>
+  Record<
+    ChallengeCheckId,
+    (context: OptionalCheckerContext, challenge: CodingChallenge, plan: RunPlan) => Checker | undefined
+  >
 > = {
   ...optionalCheckers,
   'falls-silent': ({ stable }) => withGossipHint(createQuiescenceChecker(stable)),
+  'id-ranges': (_context, _challenge, plan) => createIdRangesChecker(plan),
   linearizable: ({ suite }, challenge) => clientLinearizability(challenge, suite),
   'acked-writes-survive': ({ suite }) => noAckedWritesLost(suite),
   'one-leader-per-term': ({ suite }) => findInvariantChecker(suite, 'one-leader-per-term') ?? missingRoleAndTerm,
@@ -69,7 +74,7 @@ export function checkChallengeGuarantees(
   }
   const runChecker = (checker: Checker | undefined) =>
     checker ? [runCheckerSafely(checker, () => skipIfDataUnreadable(checker).check(input))] : []
-  const required = challenge.guarantees.flatMap((id) => runChecker(checkerFactories[id](context, challenge)))
+  const required = challenge.guarantees.flatMap((id) => runChecker(checkerFactories[id](context, challenge, plan)))
   const hasBadRead = required.some(({ check, holds }) => check === 'linearizable' && holds === false)
   // These checkers read program state, so use them only to explain a bad read, and only with a replica as evidence.
   const causes = hasBadRead

@@ -48,6 +48,7 @@ const checkIds = {
   'log-convergence': 'copies-catch-up',
   quiescence: 'falls-silent',
   availability: 'enough-answered',
+  'id-ranges': 'id-ranges',
 } as const satisfies Record<string, ChallengeCheckId>
 type Check = keyof typeof checkIds
 
@@ -57,7 +58,7 @@ const logChecks = ['durability', 'state-machine-safety', 'log-convergence'] as c
 /** The checks that fit each kind of request. The first two are the default. */
 const checksByRequests: Readonly<Record<keyof typeof requestIds, readonly Check[]>> = {
   echo: ['echo', 'availability'],
-  generate: ['unique-ids', 'availability', 'quiescence'],
+  generate: ['unique-ids', 'availability', 'quiescence', 'id-ranges'],
   broadcast: ['eventual-delivery', 'availability', 'quiescence'],
   add: ['counter-convergence', 'availability', 'quiescence'],
   write: ['linearizability', 'availability', 'quiescence', 'read-durability', ...logChecks, ...electionChecks],
@@ -167,6 +168,7 @@ const timedChecks = new Set<Check>([
 function assertGradable(file: ChallengeFile): void {
   assertChecksFitRequests(file)
   assertProgressIsTested(file)
+  if (file.checks.includes('id-ranges')) requireCheck(file, 'unique-ids', '"id-ranges" leaves early duplicates to it')
   assertElectionsAreTestable(file)
   assertQuorumFits(file)
   assertEnoughServers(file)

@@ -264,6 +264,7 @@ function getHeadline(
     'serves-requests': 'Your program has no handler for a client’s request.',
     'answers-say-what-was-asked': `Your program’s response to ${client} does not match what ${client} sent.`,
     'answers-differ': 'Your program issued the same ID twice.',
+    'id-ranges': 'Your program repeats an ID after many requests.',
     'all-know-in-the-end': second
       ? `Your program did not deliver ${quoteValue(second.op.value)} to ${client}.`
       : `Your program returned a value to ${client} that no client had sent.`,

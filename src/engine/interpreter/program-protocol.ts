@@ -2,12 +2,14 @@ import type { ReplicaEntry, Message, NodeState } from '#engine/simulator/protoco
 import type { ProtocolOperationSpec } from '#engine/simulator/protocol/operations.ts'
 import type { UserProgramProtocol } from '#engine/simulator/program/checkability.ts'
 import { PROGRAM_PROTOCOL_ID } from '#engine/simulator/program/user-program.ts'
+import type { LoneHandlerCall, LoneHandlerResult } from '#engine/simulator/program/source.ts'
 import { defineProtocol } from '#engine/protocol-kit/definition.ts'
 import { getOptionalChecks, noProgramErrorsInvariant, programElectionSafety } from './program-checks.ts'
 import { createCheckabilityReducer } from './checkability.ts'
 import { getSendCallSite, createProgramMachine } from './program-machine.ts'
 import type { CompiledProgram } from './compiled-program.ts'
-import { getDeclarations, createProgramSpec, type ProgramServerState } from './program-state.ts'
+import { programResourceLimits } from './limits.ts'
+import { getDeclarations, createProgramSpec, programDataToValue, type ProgramServerState } from './program-state.ts'
 import { getReplicaEntries, labelProgramMessage, getProgramVisuals, getProgramRoleDisplay } from './program-views.ts'
 
 /** Maelstrom's operation names, with their arguments and their semantics for the checkers. */
@@ -45,6 +47,22 @@ const concatChunks = ([first = [], ...others]: readonly (readonly ReplicaEntry[]
 const isPrimary = ({ context }: NodeState<ProgramServerState>): boolean =>
   context.state?.['role'] === 'primary' || context.state?.['role'] === 'master'
 
+function callLoneHandler(program: CompiledProgram, call: LoneHandlerCall): LoneHandlerResult | undefined {
+  const { data, request, ...server } = call
+  const handler = request
+    ? ({ kind: 'serve', name: request.op, message: request, from: request.client } as const)
+    : ({ kind: 'on', name: 'start' } as const)
+  const output = program.handle({ ...server, ...data, ...handler }, programResourceLimits.runFuel)
+  if ('failure' in output) return undefined
+
+  const { state, disk, effects, fuel } = output
+  const [reply] = effects.flatMap((effect) =>
+    effect.do === 'reply' && effect.id === request?.id ? [effect.value] : [],
+  )
+  const startsTimer = effects.some((effect) => effect.do === 'start')
+  return { data: { state, disk }, reply: programDataToValue(reply), startsTimer, fuel }
+}
+
 export function createProgramProtocol(program: CompiledProgram): UserProgramProtocol {
   const { manifest, text, handlers, fuelUsage } = program
   const spec = createProgramSpec(manifest)
@@ -72,9 +90,10 @@ export function createProgramProtocol(program: CompiledProgram): UserProgramProt
   })
   const getSendLine = (message: Message) => program.getStackLines(getSendCallSite(message).stack)[0]
   const hasOverwrittenType = (message: Message) => getSendCallSite(message).overwritesType === true
+  const callHandler = (call: LoneHandlerCall) => callLoneHandler(program, call)
   return {
     ...protocol,
-    source: { text, handlers, getSendLine, hasOverwrittenType, fuelUsage },
+    source: { text, handlers, getSendLine, hasOverwrittenType, callHandler, fuelUsage },
     readability: createCheckabilityReducer(manifest),
   }
 }

@@ -1,4 +1,4 @@
-import type { Message, NodeState } from '../protocol/base-types.ts'
+import type { Message, NodeId, NodeState, Value } from '../protocol/base-types.ts'
 import type { ProgramFuelUsage } from '../run/cooperative-scheduler.ts'
 
 /** The resources that a run has used so far. */
@@ -38,6 +38,26 @@ export interface CodeMeter {
   assertRunWithinLimits(this: void, usage: CodeUsage): void
 }
 
+/** One event for a program's server, outside a run. */
+export interface LoneHandlerCall {
+  readonly me: NodeId
+  readonly peers: readonly NodeId[]
+  readonly settings: object
+  /** A missing variable gets its initial value. */
+  readonly data: Partial<Readonly<Record<'state' | 'disk', Readonly<Record<string, unknown>> | undefined>>>
+  /** Without a request, the server boots. */
+  readonly request?: { readonly id: string; readonly op: string; readonly client: NodeId }
+  readonly clock: { readonly wallMs: number; readonly seed: number }
+}
+
+export interface LoneHandlerResult {
+  readonly data: LoneHandlerCall['data']
+  /** The value of the response to the request, or null without one. */
+  readonly reply: Value
+  readonly startsTimer: boolean
+  readonly fuel: number
+}
+
 /** The source text of a user's program, with the line numbers of its handlers and sends. */
 export interface ProgramSource {
   readonly text: string
@@ -48,6 +68,8 @@ export interface ProgramSource {
   /** Returns true if the program put a `type` field in the message. The runtime overwrites it with the message name. */
   hasOverwrittenType(message: { readonly type: string }): boolean
   readonly fuelUsage: Readonly<ProgramFuelUsage>
+  /** Runs one handler, and discards the messages that it sends to servers. Returns undefined if the handler fails. */
+  callHandler(call: LoneHandlerCall): LoneHandlerResult | undefined
   /** Called after each simulation step. The grader throws from it to enforce its work limit. */
   afterStep?(): void
 }

@@ -3,6 +3,7 @@ import type { Micros } from '#engine/simulator/protocol.ts'
 import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import type { CodingChallenge } from '#challenges/levels/challenge.ts'
 import { GRADING_RUN_COUNT, type GradedRun } from '#challenges/program-tests/grade.ts'
+import { getIdRangesScope } from '#challenges/program-tests/id-ranges.ts'
 import { getArrowKeyDirection } from '#visualizer/base/ui/browser/arrow-key-direction.ts'
 import { Button } from '#visualizer/base/ui/components/Button.tsx'
 import { openInspector, closeInspector } from '#visualizer/player/ui/state/actions/inspector.ts'
@@ -40,6 +41,7 @@ export function GradingVerdict({ challenge, grading, isStale, onShow, onTest }: 
   const { results, failure, error, undecided = [], searchKey, hasSearchFailure } = grading
   const status = getOverallStatus(grading)
   const count = results.filter(Boolean).length
+  const scope = status === 'held' && getIdRangesScope(results[0]?.verdicts)
   // A violation is final only once its counterexample is known.
   const isFinal = failure || (status !== 'broken' && count === GRADING_RUN_COUNT) || error
 
@@ -65,6 +67,7 @@ export function GradingVerdict({ challenge, grading, isStale, onShow, onTest }: 
               {reason}
             </p>
           ))}
+        {scope && <p className="mt-1 text-14 leading-snug">{scope}</p>}
         <ShownRunVerdict challenge={challenge} grading={grading} />
         {hasSearchFailure && <p className="mt-1 leading-snug">But the bug search found a run that fails.</p>}
         {failure && <FailureSummary failure={failure} />}
