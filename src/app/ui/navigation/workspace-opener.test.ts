@@ -8,6 +8,7 @@ import { sendSandboxRequest } from '#visualizer/sandbox/ui/controls/requests.ts'
 import { queueRestart } from '#visualizer/sandbox/ui/controls/restart-queue.ts'
 import { applyUserInterventions } from '#visualizer/player/ui/state/actions/interventions.ts'
 import { changeProtocolSetting } from '#visualizer/player/ui/state/actions/settings.ts'
+import { isAbortError, runLongTask } from '#visualizer/player/ui/state/scheduling/long-task.ts'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import { openPresetScenario, type Workspace, type WorkspaceOpener } from '#visualizer/player/ui/state/workspace.ts'
 import { setWorkspace, useWorkspaceStore } from '../location/workspace-store.ts'
@@ -39,6 +40,12 @@ async function openPair() {
   setWorkspace(old)
   return { old, next }
 }
+
+test('opening a run cancels every long task', async () => {
+  const { next } = await openPair()
+  const tasks = ['First', 'Second'].map((text) => runLongTask(text, () => new Promise(() => undefined)))
+  await Promise.all([...tasks.map((task) => expect(task).rejects.toSatisfy(isAbortError)), show(next)])
+})
 
 test('a fault goes to the algorithm that was chosen last, even if an earlier one never loads', async () => {
   const { old, next } = await openPair()

@@ -1,9 +1,8 @@
 import { showOpenError } from '#visualizer/share/ui/link/link-checks.ts'
 import { findPracticeLinkPage, parsePageUrl } from '#visualizer/base/ui/browser/page-url.ts'
 import { navigate } from '#visualizer/player/ui/state/navigation.ts'
-import { isAbortError, runLongTask } from '#visualizer/player/ui/state/scheduling/long-task.ts'
+import { cancelLongTasks, isAbortError, runLongTask } from '#visualizer/player/ui/state/scheduling/long-task.ts'
 import { deferActionsUntil } from '#visualizer/player/ui/state/actions/replacement.ts'
-import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import type { OpenOptions, Workspace, WorkspaceOpener } from '#visualizer/player/ui/state/workspace.ts'
 import { beginNavigation } from '../location/history.ts'
 import { getWorkspace } from '../location/workspace-store.ts'
@@ -42,7 +41,7 @@ async function loadAndShow(load: () => Promise<Workspace>, options: OpenOptions,
 export const opener: WorkspaceOpener = {
   async workspace(load, options = {}) {
     const signal = beginNavigation()
-    useUiStore.getState().longTask?.cancel()
+    cancelLongTasks()
 
     const current = getWorkspace()
     const opening = loadAndShow(load, options, signal)

@@ -301,21 +301,25 @@ const countRequestedQuestions = ({ entries, questionsPerType, students }: Questi
 
 /** Generates the questions in time slices, with a progress bar. Rejects with an `AbortError` if the user cancels. */
 const forEachQuestion = (request: QuestionSheetRequest, visit: (question: AssignedQuestion) => void): Promise<void> =>
-  runLongTask('Generating questions…', async (signal, report) => {
-    const types = await Promise.all(request.entries.map((entry) => loadLatestQuestionType(entry, 'paper')))
-    const questions = generateAssignedQuestions({ ...request, types })
-    let count = 0
-    await runTimeSliced(
-      () => {
-        const next = questions.next()
-        if (next.done || signal.aborted) return true
-        visit(next.value)
-        count++
-        return false
-      },
-      () => report(count / countRequestedQuestions(request)),
-    )
-  })
+  runLongTask(
+    'Generating questions…',
+    async (signal, report) => {
+      const types = await Promise.all(request.entries.map((entry) => loadLatestQuestionType(entry, 'paper')))
+      const questions = generateAssignedQuestions({ ...request, types })
+      let count = 0
+      await runTimeSliced(
+        () => {
+          const next = questions.next()
+          if (next.done || signal.aborted) return true
+          visit(next.value)
+          count++
+          return false
+        },
+        () => report(count / countRequestedQuestions(request)),
+      )
+    },
+    'question-sheets',
+  )
 
 async function printQuestionSheetsOrKey(request: QuestionSheetRequest, kind: PrintoutSpec['kind']): Promise<void> {
   await document.fonts.ready

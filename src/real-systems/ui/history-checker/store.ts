@@ -5,7 +5,7 @@ import type { HistoryCheckResult } from '#engine/checkers/history/check.ts'
 import { untrustedInputLimits } from '#engine/simulator/scenario/input-limits.ts'
 import type { TextFile, SkippedHistoryFile } from '#real-systems/history/reader.ts'
 import { countWithNoun } from '#engine/lib/format-text.ts'
-import { runLongTask, isAbortError } from '#visualizer/player/ui/state/scheduling/long-task.ts'
+import { cancelLongTasks, runLongTask, isAbortError } from '#visualizer/player/ui/state/scheduling/long-task.ts'
 import { reserveWorker, type ReservedWorker } from '#visualizer/base/ui/browser/workers.ts'
 import { closeOverlays } from '#visualizer/player/ui/state/actions/overlays.ts'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
@@ -61,6 +61,9 @@ let worker: ReservedWorker<'history'> | null = null
 /** The id of the latest `checkAndShowHistory` call. Errors from earlier calls are ignored. */
 let requestId = 0
 
+/** A newer file or check replaces the one that is running. */
+const runHistoryTask: typeof runLongTask = (text, work) => runLongTask(text, work, 'history')
+
 interface OpenHistoryOptions {
   readonly isPasted?: boolean
   readonly onRead?: () => void
@@ -83,7 +86,7 @@ export async function openHistoryFiles(
   closeOverlays()
   const next = reserveWorker('history')
   try {
-    const { files, entries, skipped } = await runLongTask(`Reading ${file}…`, async () => {
+    const { files, entries, skipped } = await runHistoryTask(`Reading ${file}…`, async () => {
       // Read on the main thread: in WebKit, a worker of a `file:` page cannot read a `File`.
       const results = await Promise.allSettled(
         inputs.map(async (input) => ({ name: input.name, text: await readFileText(input) })),
@@ -135,7 +138,7 @@ export async function checkAndShowHistory(index: number, overrides: HistoryModel
   const id = requestId
   const text = `Checking ${countWithNoun(entry.calls, 'operation')} against the ${overrides.model ?? entry.model} model…`
   try {
-    const checked = await runLongTask(text, async (_, reportProgress, setText) => {
+    const checked = await runHistoryTask(text, async (_, reportProgress, setText) => {
       const { api } = ensureWorker(opened)
       const report = (progress: HistoryCheckProgress) =>
         progress === 'violated' ? setText('Not linearizable. Looking for an explanation…') : reportProgress(progress)
@@ -185,7 +188,7 @@ function releaseWorker(): void {
 
 export function cancelHistoryCheck(): void {
   releaseWorker()
-  useUiStore.getState().longTask?.cancel()
+  cancelLongTasks('history')
 }
 
 export function closeHistoryChecker(): void {

@@ -5,6 +5,7 @@ import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import type { Player } from '#visualizer/player/player.ts'
 import { useStableCallback } from '#visualizer/base/ui/hooks/useStableCallback.ts'
 import { clearRunSelection } from '#visualizer/player/ui/state/actions/overlays.ts'
+import { createBackgroundTask } from '#visualizer/player/ui/state/scheduling/long-task.ts'
 import { useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
 import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
 import {
@@ -95,7 +96,8 @@ export function useShownRun(
   })
   // Once the program passes, replace the shrunk failure with a full run, which shows more.
   const offerPassingRun = useStableCallback((scenario: Scenario) => {
-    if (canAutoReplace(workspace)) openProgramScenario(scenario).then(stageIfAllowed, showOpenError)
+    const { signal } = createBackgroundTask()
+    if (canAutoReplace(workspace)) openProgramScenario(scenario, undefined, signal).then(stageIfAllowed, showOpenError)
   })
   const passingRun = hasProgramPassedSoFar(grading) ? results[0]?.scenario : undefined
   useEffect(() => markInspectedOnSeek(workspace), [workspace])

@@ -48,7 +48,7 @@ export function getFirstActivityTime({ timeline }: Run): Micros {
   return Math.max(0, (first?.at ?? 0) - msToMicros(LEAD_MS))
 }
 
-/** Simulates a scenario without showing progress or cancelling other loads, for use while the user types. */
+/** Simulates a scenario without showing progress, for use while the user types. */
 async function simulateInBackground(scenario: Scenario, protocol: Protocol, signal: AbortSignal): Promise<Workspace> {
   const run = createTimeSlicedRun(scenario, protocol)
   await runTimeSliced(() => {

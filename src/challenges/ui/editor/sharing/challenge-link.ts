@@ -3,16 +3,18 @@ import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
 import { memoizeWeak } from '#engine/lib/memoize.ts'
 import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import { buildChallengeScenario, findChallengeForScenario } from '#challenges/program-tests/base-scenario.ts'
+import { createBackgroundTask } from '#visualizer/player/ui/state/scheduling/long-task.ts'
 import { createUserWorkspace } from '#visualizer/player/ui/state/user-workspace.ts'
 import { createWorkspaceLink } from '#visualizer/share/ui/link/workspace-link.ts'
 
 /** Creates a link to a challenge with a program. Throws `ScenarioError` if it does not load, or `ShareLinkError`. */
 export async function createChallengeLink(challenge: CodingChallenge, program: string): Promise<string> {
   const scenario = buildChallengeScenario(challenge, program)
-  return createWorkspaceLink(await createUserWorkspace(scenario, await loadProtocolFor(scenario)))
+  const protocol = await loadProtocolFor(scenario)
+  return createWorkspaceLink(await createUserWorkspace(scenario, protocol, { task: createBackgroundTask() }))
 }
 
-/** The address is written in the background, so it simulates nothing: that would cancel the user's own long task. */
+/** The address needs no checksum, so nothing is simulated for it. */
 const createTaskLink = memoizeWeak(async (challenge: CodingChallenge): Promise<string> => {
   const { createShareLink } = await import('#visualizer/share/link/share-link.ts')
   const scenario = buildChallengeScenario(challenge, challenge.starter)

@@ -9,6 +9,7 @@ import { assertXmlSafeText } from '#engine/simulator/primitives/xml-safe-text.ts
 import { omit } from '#engine/lib/omit.ts'
 import { getUserPausePoints, runToSharedScenario } from '#visualizer/player/pause-points.ts'
 import type { Player } from '#visualizer/player/player.ts'
+import { runEditTask } from '#visualizer/player/ui/state/scheduling/time-slicing.ts'
 import { createUserWorkspace } from '#visualizer/player/ui/state/user-workspace.ts'
 import { warnIfEditInvalidatesLesson } from '#visualizer/player/ui/state/actions/interventions.ts'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
@@ -90,7 +91,7 @@ export async function createCustomWorkspace(input: Scenario, previous: Workspace
   const isMislabeled = keepsSandbox && isOtherAlgorithm(input, protocol, before)
   const scenario = withDeletedServersListed(isMislabeled ? { ...input, sandbox: CUSTOM_SANDBOX_ID } : input, protocol)
 
-  const workspace = await createUserWorkspace(scenario, protocol)
+  const workspace = await runEditTask((task) => createUserWorkspace(scenario, protocol, { task }))
   markWorkspaceSaved(workspace)
   listWrittenScenario(workspace, previous)
 

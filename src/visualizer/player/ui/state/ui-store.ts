@@ -56,7 +56,7 @@ export interface PredictionResultCallout {
   readonly lines: readonly { readonly text: string; readonly isCorrect: boolean }[]
 }
 
-interface LongTask {
+export interface LongTask {
   readonly text: string
   /** Progress from 0 to 1, if known. */
   readonly progress?: number

@@ -3,6 +3,7 @@ import { withoutPausePoints } from '#engine/simulator/scenario/parser.ts'
 import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import { createPlayer } from '#visualizer/player/player.ts'
 import { assertKnownCheckIds } from '#engine/run/verdicts.ts'
+import type { LongTaskContext } from './scheduling/long-task.ts'
 import { simulateRunWithProgress, runTimeSliced } from './scheduling/time-slicing.ts'
 import { createTimeSlicedRun } from './scheduling/time-sliced-run.ts'
 import type { Workspace } from './workspace.ts'
@@ -12,11 +13,11 @@ import { extendPastScript } from '#visualizer/player/settled-time.ts'
 export async function createUserWorkspace(
   scenario: Scenario,
   protocol: Protocol,
-  opensAt: Micros = 0,
+  { opensAt = 0, task }: { readonly opensAt?: Micros | undefined; readonly task?: LongTaskContext } = {},
 ): Promise<Workspace> {
   assertKnownCheckIds(scenario, protocol)
   let run = createTimeSlicedRun(scenario, protocol, withoutPausePoints(scenario))
-  await simulateRunWithProgress(run)
+  await simulateRunWithProgress(run, task)
   await runTimeSliced(() => {
     run = extendPastScript(run)
     return true

@@ -18,7 +18,7 @@ import {
 import { closeCodeEditor } from '#visualizer/player/ui/state/code-editor.ts'
 import { isAbortError } from '#visualizer/player/ui/state/scheduling/long-task.ts'
 import { createTimeSlicedRun } from '#visualizer/player/ui/state/scheduling/time-sliced-run.ts'
-import { simulateRunWithProgress } from '#visualizer/player/ui/state/scheduling/time-slicing.ts'
+import { runEditTask, simulateRunWithProgress } from '#visualizer/player/ui/state/scheduling/time-slicing.ts'
 import { deferActionsDuring } from '#visualizer/player/ui/state/actions/replacement.ts'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import { getOpeningTime, type Workspace } from '#visualizer/player/ui/state/workspace.ts'
@@ -50,7 +50,7 @@ async function simulateWithCode(plan: RunPlan, text: string): Promise<Run> {
   // A pause point may name an event that the new code lacks.
   const stops = [...getUserPausePoints(plan)]
   const run = (stops.length > 0 && ignoreScenarioError(() => createRun({ ...scenario, stops }))) || createRun(scenario)
-  await simulateRunWithProgress(run)
+  await runEditTask((task) => simulateRunWithProgress(run, task))
   if (run.timeline.codeError) throw run.timeline.codeError
   return run
 }

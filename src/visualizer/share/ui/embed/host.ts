@@ -1,6 +1,6 @@
 import { ScenarioError, formatValueForError } from '#engine/simulator/scenario/errors.ts'
 import { ShareLinkError } from '#visualizer/share/link/error.ts'
-import { isAbortError } from '#visualizer/player/ui/state/scheduling/long-task.ts'
+import { cancelLongTasks, isAbortError } from '#visualizer/player/ui/state/scheduling/long-task.ts'
 import { openPresetScenario, openLinkedWorkspace, type Workspace } from '#visualizer/player/ui/state/workspace.ts'
 import { parseEmbedCommand, EMBED_API_VERSION, type EmbedCommand, type EmbedEvent } from './api.ts'
 import { microsToMs, msToMicros } from '#engine/simulator/protocol.ts'
@@ -61,8 +61,10 @@ async function handleMessage(
   }
 }
 
-const openTarget = (command: EmbedCommand & { type: 'open' }): Promise<Workspace> =>
-  'link' in command ? openLinkedWorkspace(command.link) : openPresetScenario(command.scenario, command.variant)
+function openTarget(command: EmbedCommand & { type: 'open' }): Promise<Workspace> {
+  cancelLongTasks()
+  return 'link' in command ? openLinkedWorkspace(command.link) : openPresetScenario(command.scenario, command.variant)
+}
 
 function getMessageType(data: unknown): string {
   const type = (data as { readonly type?: unknown } | null)?.type

@@ -63,7 +63,7 @@ export async function openFileText(content: string, file: string): Promise<Works
   }
   return withFilePath({ file, module: parsed.module }, '', async () => {
     const opensAt = msToMicros(Number(parsed.recording?.['opensAtMs'] ?? 0))
-    const workspace = await createUserWorkspace(parsed, await loadProtocolFor(parsed), opensAt)
+    const workspace = await createUserWorkspace(parsed, await loadProtocolFor(parsed), { opensAt })
     // No URL can hold a recording, so a reload needs an autosave.
     if (parsed.recording) markWorkspaceSaved(workspace)
     return workspace

@@ -11,7 +11,7 @@ import { Run } from '#engine/run/run.ts'
 import { parseWorkspaceFile } from './workspace-file.ts'
 import { openFileText, restoreWorkspace } from './deserializer.ts'
 import { openPresetScenario, openLinkedWorkspace } from '#visualizer/player/ui/state/workspace.ts'
-import { isAbortError } from '#visualizer/player/ui/state/scheduling/long-task.ts'
+import { cancelLongTasks, isAbortError } from '#visualizer/player/ui/state/scheduling/long-task.ts'
 import { simulateRunWithProgress } from '#visualizer/player/ui/state/scheduling/time-slicing.ts'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import { extendedRunBudget, defaultRunBudget, getStepLimit } from '#engine/simulator/run/budget.ts'
@@ -122,7 +122,7 @@ test('opens a long run on a slow machine in time slices, reporting progress', as
   expect(useUiStore.getState().longTask).toBeNull()
 })
 
-test('aborts opening a link when the user cancels or opens another one', async () => {
+test('aborts opening a link when the user cancels it or all tasks', async () => {
   const endless = link({ edits: { endMs: YEARS_MS } })
   const cancelled = openLinkedWorkspace(endless)
   const unsubscribe = useUiStore.subscribe(({ longTask }) => longTask?.progress && longTask.cancel())
@@ -130,7 +130,8 @@ test('aborts opening a link when the user cancels or opens another one', async (
   unsubscribe()
   const superseded = openLinkedWorkspace(endless)
   await eventually(() => expect(useUiStore.getState().longTask).not.toBeNull())
-  await Promise.all([expect(superseded).rejects.toSatisfy(isAbortError), openLinkedWorkspace(link({}))])
+  cancelLongTasks()
+  await expect(superseded).rejects.toSatisfy(isAbortError)
 })
 
 test("clamps a link's moment to the end of the run", async () => {

@@ -85,7 +85,7 @@ export async function simulateRunTimeSliced({ timeline }: Run, beforeYield?: () 
 
 /**
  * Simulates a run to its end and computes its checksum, with a progress bar (that of `task`, if given). Later seeks are
- * then fast. Rejects with `InputLimitError` if over budget, or `AbortError` if cancelled or superseded.
+ * then fast. Rejects with `InputLimitError` if over budget, or `AbortError` if cancelled.
  */
 export async function simulateRunWithProgress(run: Run, task?: LongTaskContext): Promise<void> {
   if (!task)
@@ -99,6 +99,10 @@ export async function simulateRunWithProgress(run: Run, task?: LongTaskContext):
   await simulateRunTimeSliced(run, beforeYield)
   await runTimeSliced(() => timeline.advanceChecksum(STEPS_PER_CHECK), beforeYield)
 }
+
+/** Runs `work` as the user's edit of a scenario or its code. It replaces an earlier edit that is still simulated. */
+export const runEditTask = <Result>(work: (task: LongTaskContext) => Promise<Result>): Promise<Result> =>
+  runLongTask('Preparing the run', (signal, report) => work({ signal, report }), 'edit')
 
 /** Processes the items in order under one progress bar. Rejects with an `AbortError` if the user cancels. */
 export const forEachWithProgress = <Item>(
