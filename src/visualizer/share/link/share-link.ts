@@ -23,12 +23,7 @@ import { pick } from '#engine/lib/omit.ts'
 import type { LinkActions } from './codec/actions.ts'
 import { isDefaultView, type LinkView } from './codec/view.ts'
 import type { LinkOptions } from './speaker-notes.ts'
-
-/** A fingerprint stored in a link, used on opening to detect whether the run still plays the same. */
-export interface RunFingerprint {
-  readonly protocolVersion: number
-  readonly checksum: string
-}
+import { hasChecksum, type RunFingerprint } from './fingerprint.ts'
 
 export interface RunToShare extends RunFingerprint {
   /** The scenario as loaded from the registry or a file, before its variant is applied. */
@@ -200,10 +195,6 @@ function adoptCustomStops(edited: Scenario, original: Scenario): Pick<RunOpenedF
     authored: { ...authored, endMs: original.endMs },
   }
 }
-
-/** A link without a checksum has version 1 and `AAAA`. */
-const hasChecksum = ({ protocolVersion, checksum }: RunFingerprint): boolean =>
-  protocolVersion > 1 || checksum !== 'AAAA'
 
 /**
  * Returns true if a link contains text that is not in the built-in scenario: a whole scenario, a new title or stop, or

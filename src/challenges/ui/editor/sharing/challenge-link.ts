@@ -6,6 +6,7 @@ import { buildChallengeScenario, findChallengeForScenario } from '#challenges/pr
 import { createBackgroundTask } from '#visualizer/player/ui/state/scheduling/long-task.ts'
 import { createUserWorkspace } from '#visualizer/player/ui/state/user-workspace.ts'
 import { createWorkspaceLink } from '#visualizer/share/ui/link/workspace-link.ts'
+import { NO_FINGERPRINT } from '#visualizer/share/link/fingerprint.ts'
 
 /** Creates a link to a challenge with a program. Throws `ScenarioError` if it does not load, or `ShareLinkError`. */
 export async function createChallengeLink(challenge: CodingChallenge, program: string): Promise<string> {
@@ -18,7 +19,7 @@ export async function createChallengeLink(challenge: CodingChallenge, program: s
 const createTaskLink = memoizeWeak(async (challenge: CodingChallenge): Promise<string> => {
   const { createShareLink } = await import('#visualizer/share/link/share-link.ts')
   const scenario = buildChallengeScenario(challenge, challenge.starter)
-  const run = { origin: scenario, isPreset: false, scenario, protocolVersion: 1, checksum: 'AAAA' }
+  const run = { origin: scenario, isPreset: false, scenario, ...NO_FINGERPRINT }
   return createShareLink(run, await loadProtocolFor(scenario))
 })
 

@@ -8,6 +8,7 @@ import type { GoalAssignment } from '../../goal/grader.ts'
 import type { UploadedLmsFile } from '../uploads.ts'
 import { DEFAULT_CSV_DIALECT, formatCsv } from '../csv.ts'
 import { exportOnlineText, exportWorksheet, type MoodleStudent } from './moodle-worksheet.ts'
+import { NO_FINGERPRINT } from '#visualizer/share/link/fingerprint.ts'
 
 /** The students take these cases in turn. `copied` hands in the link of the student before it. */
 const CASES = ['right', 'copied', 'wrong', 'late', 'missing', 'nested', 'hostile', 'file', 'wrong'] as const
@@ -75,7 +76,7 @@ export async function generateClassSubmissions(
       .filter((step) => isRight || step.do !== 'set')
       .map((step) => (step.do === 'crash' ? { ...step, atMs: 1500 + 3 * (index % crashTimes) } : step))
       .toSorted((a, b) => a.atMs - b.atMs)
-    const run = { origin, isPreset: true, scenario: { ...origin, script }, protocolVersion: 1, checksum: 'AAAA' }
+    const run = { origin, isPreset: true, scenario: { ...origin, script }, ...NO_FINGERPRINT }
     const link =
       links.get(key) ?? createSubmissionLink(createShareLink(run, protocol), { name, why: '=1+1, no majority' })
     links.set(key, link)

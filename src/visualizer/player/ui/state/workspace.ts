@@ -2,7 +2,7 @@ import { msToMicros, type Micros, type Protocol } from '#engine/simulator/protoc
 import { applyScenarioVariant } from '#engine/simulator/scenario/parser.ts'
 import type { Intervention } from '#engine/simulator/faults/interventions.ts'
 import type { Scenario } from '#engine/simulator/scenario/schema.ts'
-import type { RunFingerprint, RunOpenedFromLink } from '#visualizer/share/link/share-link.ts'
+import type { RunOpenedFromLink } from '#visualizer/share/link/share-link.ts'
 import { getShownRunEntry, type RunSourceScenario } from '#visualizer/player/run-list.ts'
 import { createPlayer, type Player } from '#visualizer/player/player.ts'
 import { loadProtocolById, loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
@@ -17,6 +17,7 @@ import { type LongTaskContext } from './scheduling/long-task.ts'
 import type { StudentDetails } from '#visualizer/share/link/codec/payload.ts'
 import type { LinkComparison, LinkView } from '#visualizer/share/link/codec/view.ts'
 import type { LinkActions } from '#visualizer/share/link/codec/actions.ts'
+import type { RunFingerprint } from '#visualizer/share/link/fingerprint.ts'
 
 export interface Workspace {
   /** The scenario before its variant is applied. */

@@ -1,15 +1,15 @@
 import { BitProbabilityLearner, type OddsByContext } from './range-coder.ts'
 import { codePayload, type LinkPayload } from './payload.ts'
 import { FieldCoder, type Vocabularies } from './field-coder.ts'
+import { NO_FINGERPRINT } from '../fingerprint.ts'
 
 /**
  * Sample links that train the link compressor in advance, which makes real links shorter. They are part of link format
  * A and must never change, not even by appending.
  */
-const common = { protocolVersion: 1, checksum: 'AAAA' }
 const primer: readonly LinkPayload[] = [
   {
-    ...common,
+    ...NO_FINGERPRINT,
     base: { preset: 'E3' },
     edits: {
       knobs: {
@@ -41,10 +41,10 @@ const primer: readonly LinkPayload[] = [
     },
     moment: { at: 0 },
   },
-  { ...common, base: { preset: 'F1' }, edits: {} },
-  { ...common, base: { preset: 'E1' }, variant: 'fixed', edits: {}, moment: { at: 8_217_431 } },
+  { ...NO_FINGERPRINT, base: { preset: 'F1' }, edits: {} },
+  { ...NO_FINGERPRINT, base: { preset: 'E1' }, variant: 'fixed', edits: {}, moment: { at: 8_217_431 } },
   {
-    ...common,
+    ...NO_FINGERPRINT,
     base: { preset: 'E3' },
     variant: 'opening',
     edits: {
@@ -59,7 +59,7 @@ const primer: readonly LinkPayload[] = [
     moment: { at: 3_305_116, steps: 2 },
   },
   {
-    ...common,
+    ...NO_FINGERPRINT,
     base: { preset: 'F2' },
     edits: {
       script: {
@@ -161,7 +161,7 @@ const primer: readonly LinkPayload[] = [
     moment: { at: 9_120_833 },
   },
   {
-    ...common,
+    ...NO_FINGERPRINT,
     base: { preset: 'E1' },
     edits: {
       script: {

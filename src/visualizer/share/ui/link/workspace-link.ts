@@ -18,6 +18,7 @@ import type { LinkOptions } from '#visualizer/share/link/speaker-notes.ts'
 import { ProtocolError } from '#engine/simulator/protocol/error.ts'
 import { isLectureWorkspace } from '#visualizer/player/ui/state/lecture-position.ts'
 import { getLinkActions } from '#visualizer/player/ui/state/link-actions.ts'
+import { NO_FINGERPRINT } from '#visualizer/share/link/fingerprint.ts'
 
 /** Returns the URL hash for the displayed run and moment. Throws `ShareLinkError`, also if the run is too long. */
 export async function createWorkspaceLink(workspace: Workspace, options?: LinkOptions): Promise<string> {
@@ -44,7 +45,7 @@ export async function createWorkspaceLink(workspace: Workspace, options?: LinkOp
 
 /** Creates a share link without simulating the run. The link has no checksum, so its replay is not verified. */
 export const createLinkWithoutChecksum = (workspace: Workspace, options?: LinkOptions): Promise<string> =>
-  createLinkWithChecksum('AAAA', workspace, options, 1)
+  createLinkWithChecksum(NO_FINGERPRINT.checksum, workspace, options, NO_FINGERPRINT.protocolVersion)
 
 export async function createLinkWithChecksum(
   checksum: string,

@@ -14,6 +14,7 @@ import { ignoreScenarioError } from '#engine/simulator/scenario/errors.ts'
 import { listSenders } from '#visualizer/player/request-senders.ts'
 import type { TrafficLog } from '#visualizer/player/traffic-log.ts'
 import type { Sender } from '#visualizer/share/link/codec/actions.ts'
+import { NO_FINGERPRINT } from '#visualizer/share/link/fingerprint.ts'
 
 /** Serializes all runs. A checksum needs the whole run, so only `hasChecksums: false` returns without simulating. */
 export function serializeWorkspace(workspace: Workspace, { hasChecksums = true } = {}): WorkspaceFile {
@@ -87,11 +88,8 @@ function tryCreateLink(
   checksum: string | undefined,
 ): string | undefined {
   const { protocol } = run.plan
-  // A run over its step budget has no checksum but must still be saved. Protocol version 1 skips the check.
-  const fingerprint = {
-    protocolVersion: checksum === undefined ? 1 : protocol.version,
-    checksum: checksum ?? 'AAAA',
-  }
+  // A run over its step budget has no checksum but must still be saved.
+  const fingerprint = checksum === undefined ? NO_FINGERPRINT : { protocolVersion: protocol.version, checksum }
   const shared = {
     origin,
     isPreset,

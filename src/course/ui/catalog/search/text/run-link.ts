@@ -1,8 +1,9 @@
 import type { LinkPayload } from '#visualizer/share/link/codec/payload.ts'
 import { encodeRunLink } from '#visualizer/share/link/run-link.ts'
+import { NO_FINGERPRINT } from '#visualizer/share/link/fingerprint.ts'
 
-/** Returns the fragment that opens a built-in scenario or sandbox. Version 1 with `AAAA` means that it has no checksum. */
+/** Returns the fragment that opens a built-in scenario or sandbox. */
 export const linkToRun = (
   preset: string,
   changes: Partial<Pick<LinkPayload, 'variant' | 'edits' | 'moment'>>,
-): string => encodeRunLink({ base: { preset }, edits: {}, ...changes, protocolVersion: 1, checksum: 'AAAA' })
+): string => encodeRunLink({ base: { preset }, edits: {}, ...changes, ...NO_FINGERPRINT })
