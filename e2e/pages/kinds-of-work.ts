@@ -240,6 +240,14 @@ export const kindsOfWork: readonly KindOfWork[] = [
     ...typingInto((page) => textbox(page, 'History')),
   },
   {
+    title: 'a long pasted history',
+    stores: [],
+    isNew: true,
+    open: visit('check/'),
+    edit: (page, edit) => textbox(page, 'History').fill(`edit${edit} ${'x'.repeat(200_000)}`),
+    expectEdit: (page) => expect(textbox(page, 'History')).toHaveValue(/^edit2 x{200000}$/),
+  },
+  {
     title: 'a case in the worksheet',
     stores: ['worksheet'],
     isNew: true,

@@ -1,5 +1,6 @@
 import { showOpenError } from '#visualizer/share/ui/link/link-checks.ts'
 import type { WorkHandlers } from '#visualizer/share/ui/saved-work/work-handlers.ts'
+import { navigate } from '#visualizer/player/ui/state/navigation.ts'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
 import { opener } from './workspace-opener.ts'
@@ -8,6 +9,7 @@ const loadRuns = () => import('#visualizer/share/ui/saved-work/deserializer.ts')
 const loadAlgorithms = () => import('#visualizer/sandbox/ui/code-change/entries.ts')
 const loadLectures = () => import('#teach/ui/lecture/lecture-entries.ts')
 const loadRooms = () => import('#teach/ui/classroom/lecturer/room-entries.ts')
+const loadHistories = () => import('#real-systems/ui/history-checker/pasted-history.ts')
 const loadTalkTimer = () => import('#teach/ui/presentation/speaker/talk-timer.ts')
 
 const show = (load: () => Promise<Workspace>): Promise<void> =>
@@ -42,6 +44,18 @@ export const workHandlers: WorkHandlers = {
       name: 'Class',
       actions: { Open: async (entry) => (await loadRooms()).openRoomEntry(entry) },
       download: async (entry) => (await loadRooms()).downloadRoomEntry(entry),
+    },
+    history: {
+      name: 'History',
+      actions: {
+        Open: async (entry) => {
+          const { showHistoryEntry } = await loadHistories()
+          showHistoryEntry(entry)
+          useUiStore.getState().openDrawer(null)
+          navigate('/check/')
+        },
+      },
+      download: async (entry) => (await loadHistories()).downloadHistoryEntry(entry),
     },
   },
 }

@@ -19,7 +19,7 @@ export const backupSchema = v.object({
   faultlineBackup: v.literal(1),
   /** The private contents of the file. */
   contains: v.array(v.picklist(['students’ names', 'exam keys'])),
-  /** Runs, lectures, algorithms and rooms, as the list stores them. */
+  /** Runs, lectures, algorithms, rooms and long histories, as the list stores them. */
   entries: v.array(v.unknown()),
   /** The values of `keepWork`, each as its stored text. */
   items: v.array(v.object({ name: v.string(), id: v.string(), text: v.string(), savedAt: timeSchema })),

@@ -1,38 +1,72 @@
 import { create } from 'zustand'
 import { closeHistoryChecker, openHistoryFiles } from './store.ts'
+import { downloadText, toSafeFileName } from '#visualizer/base/ui/browser/download.ts'
 import { useWork } from '#visualizer/base/ui/storage/useWork.ts'
-import { keepText } from '#visualizer/base/ui/storage/kept.ts'
 import { keepWork, plainText } from '#visualizer/base/ui/storage/kept-work.ts'
-import { reportSave } from '#visualizer/player/ui/state/work-storage.ts'
+import type { WorkEntry } from '#visualizer/share/ui/saved-work/records.ts'
+import {
+  createWorkSlot,
+  deleteWork,
+  getWorkSlot,
+  saveWork,
+  useWorkEntries,
+  useWorkStore,
+} from '#visualizer/share/ui/saved-work/work-store.ts'
 
-/** The text box of the checker page. */
+/** The text box of the checker page, while its text is short. */
 export const pastedHistory = keepWork({ name: 'pasted-history', schema: plainText, initial: '' })
 
-/** A longer text is a copy of a log file. It stays in its tab, so that it leaves the shared storage to other work. */
-const MAX_KEPT_CHARS = 200_000
-const longText = keepText('long-history', 'tab')
+/** A longer text is an entry of Your work, so that it leaves the small web storage to other work. */
+const MAX_SHORT_CHARS = 200_000
 
-const usePasteState = create<{ readonly longText: string | null; readonly error: string | null }>()(() => ({
-  longText: longText.read(),
-  error: null,
-}))
+const usePasteState = create<{ readonly error: string | null }>()(() => ({ error: null }))
+
+const getEntryText = ({ content }: WorkEntry): string => (typeof content === 'string' ? content : '')
+
+/** The text box shows the history that was saved last. Returns it if it is a long one. */
+const findShownEntry = (): WorkEntry | undefined =>
+  useWorkStore
+    .getState()
+    .entries.find(({ kind, savedAt }) => kind === 'history' && savedAt >= pastedHistory.getSavedAt())
+
+export function readPastedHistory(): string {
+  const entry = findShownEntry()
+  return entry ? getEntryText(entry) : pastedHistory.read()
+}
 
 export function usePastedHistory() {
-  const kept = useWork(pastedHistory.read)
-  const state = usePasteState()
-  return { text: state.longText ?? kept, error: state.error }
+  useWorkEntries()
+  return { text: useWork(readPastedHistory), error: usePasteState((state) => state.error) }
 }
 
 export function setPastedHistory(text: string): void {
-  const isLong = text.length > MAX_KEPT_CHARS
-  usePasteState.setState({ longText: isLong ? text : null, error: null })
-  pastedHistory.write(isLong || text === '' ? undefined : text)
+  usePasteState.setState({ error: null })
+  if (text === readPastedHistory()) return
 
-  const error = longText.write(isLong ? text : undefined)
-  // A reload must not restore an older text.
-  if (error) longText.write(undefined)
-  reportSave('text', 'long-history', isLong ? error : undefined)
+  const entry = findShownEntry()
+  if (text.length > MAX_SHORT_CHARS) {
+    saveLongHistory(text, entry)
+    if (!entry) pastedHistory.write(undefined)
+  } else {
+    if (entry) deleteWork(entry, () => pastedHistory.write(undefined))
+    pastedHistory.write(text === '' ? undefined : text)
+  }
 }
+
+function saveLongHistory(text: string, entry: WorkEntry | undefined): void {
+  const summary = `${text.length.toLocaleString('en')} characters`
+  const work = { kind: 'history', title: 'Pasted history', summary, content: text } as const
+  void saveWork(entry ? getWorkSlot(entry) : createWorkSlot(), work)
+}
+
+/** Puts an entry into the text box. */
+export function showHistoryEntry(entry: WorkEntry): void {
+  usePasteState.setState({ error: null })
+  if (entry !== findShownEntry()) saveLongHistory(getEntryText(entry), entry)
+}
+
+export const downloadHistoryEntry = (entry: WorkEntry): void =>
+  downloadText(toSafeFileName(entry.title, 'txt'), getEntryText(entry), 'text/plain')
 
 export function checkPastedHistory(text: string): void {
   setPastedHistory(text)

@@ -4,7 +4,7 @@ import { toXmlSafeText } from '#engine/simulator/primitives/xml-safe-text.ts'
 
 /** The schemas of stored work. Only the metadata is validated here. The content is parsed when it is opened. */
 
-export type EntryKind = 'run' | 'lecture' | 'algorithm' | 'room'
+export type EntryKind = 'run' | 'lecture' | 'algorithm' | 'room' | 'history'
 
 /** A text that is sanitized and truncated, because another app may have written it. */
 const lineSchema = v.fallback(

@@ -12,7 +12,7 @@ import { listDeletion } from '#visualizer/player/ui/state/deletions.ts'
 import { requestPersistentStorage } from '#visualizer/base/ui/storage/kept-work.ts'
 
 /**
- * The one list of what the user has made: runs, lectures, algorithms and rooms.
+ * The one list of what the user has made: runs, lectures, algorithms, rooms and long histories.
  *
  * No write overwrites a record. It adds a new revision of the entry, and deletes only the revisions that its writer has
  * seen. If another revision remains, another tab wrote it, and the writer continues in a copy. A write needs no reply
@@ -110,6 +110,7 @@ const warningKinds: Readonly<Record<EntryKind, WorkKind>> = {
   lecture: 'lectures',
   algorithm: 'algorithms',
   room: 'room',
+  history: 'text',
 }
 
 const report = ({ kind, id }: WorkEntry, error?: unknown): void =>
