@@ -8,6 +8,7 @@ import {
   reopenPrintedSheets,
   sheetsForm,
 } from '#practice/ui/questions/sheets-store.ts'
+import { listUnfinishedQuestions } from '#practice/ui/questions/unfinished-questions.ts'
 import { getOwnCasePage, ownCases } from '#practice/ui/worksheet/own-cases.ts'
 import {
   deleteGradebook,
@@ -29,6 +30,7 @@ export const loadWorkRows = async (opener: WorkspaceOpener): Promise<readonly Wo
   [
     ...listPrograms(opener),
     ...listCodeDrafts(opener),
+    ...listQuestions(),
     ...listWorksheets(),
     ...listSheets(),
     ...(await loadGradingSessions()).map(toGradebookRow),
@@ -73,6 +75,13 @@ const listCodeDrafts = (opener: WorkspaceOpener): readonly WorkItem[] =>
     return toRow(`code ${copy.id}`, title, 'Algorithm, not applied', [copy], () => openCodeDraft(opener, copy.id))
   })
 
+const listQuestions = (): readonly WorkItem[] =>
+  listUnfinishedQuestions()
+    .filter(({ copies }) => copies.length > 0)
+    .map(({ page, title, copies }) =>
+      toRow(`question ${page}`, title, 'Unfinished question', copies, () => navigate(page)),
+    )
+
 const listWorksheets = (): readonly WorkItem[] =>
   copyWork(ownCases).map((copy) => {
     const title = copy.text
@@ -109,8 +118,14 @@ const toGradebookRow = (session: GradingSession): WorkItem => ({
   remove: () => void deleteGradebook(session.id),
 })
 
-const listGroups = (): readonly WorkItem[] =>
-  Object.entries(workGroups).flatMap(([id, { title, page }]) => {
-    const copies = Object.values(workStores).flatMap(({ store, group }) => (group === id ? copyWork(store) : []))
+function listGroups(): readonly WorkItem[] {
+  const listed = listUnfinishedQuestions().flatMap(({ copies }) => copies)
+  const hasOwnRow = (copy: WorkCopy) => listed.some(({ store, id }) => store === copy.store && id === copy.id)
+
+  return Object.entries(workGroups).flatMap(([id, { title, page }]) => {
+    const copies = Object.values(workStores)
+      .flatMap(({ store, group }) => (group === id ? copyWork(store) : []))
+      .filter((copy) => !hasOwnRow(copy))
     return copies.length > 0 ? toRow(id, title, '', copies, page === undefined ? undefined : () => navigate(page)) : []
   })
+}

@@ -12,6 +12,7 @@ import { createUnseededRandom, openReviewQuestion } from './answer-store.ts'
 import { mockExam } from './exam/store.ts'
 import { QuestionTypeList } from './QuestionTypeList.tsx'
 import { RelatedScenarioLink } from './RelatedScenarioLink.tsx'
+import { useUnfinishedQuestions } from './unfinished-questions.ts'
 import { usePracticeProgress } from './useQuestionTypes.ts'
 import { SaveStatus } from '#visualizer/base/ui/notifications/SaveStatus.tsx'
 import { useWork } from '#visualizer/base/ui/storage/useWork.ts'
@@ -83,6 +84,7 @@ export function PracticePage({ title, description }: { title: string; descriptio
           </p>
         </section>
       </div>
+      <UnfinishedQuestions />
       {recurring.length > 0 && (
         <section className="pb-6">
           <h2 className="pb-1 text-20 font-bold">Your recurring mistakes</h2>
@@ -139,5 +141,25 @@ export function PracticePage({ title, description }: { title: string; descriptio
         </p>
       </div>
     </div>
+  )
+}
+
+/** Your work lists the older ones. */
+const MAX_UNFINISHED_QUESTIONS = 6
+
+function UnfinishedQuestions() {
+  const questions = useUnfinishedQuestions().slice(0, MAX_UNFINISHED_QUESTIONS)
+  if (questions.length === 0) return null
+  return (
+    <section aria-label="Unfinished questions" className="pb-6">
+      <h2 className="pb-2 text-20 font-bold">Continue an unfinished question</h2>
+      <p className="flex flex-wrap gap-2">
+        {questions.map(({ page, title }) => (
+          <Link key={page} href={page} className="site-chip whitespace-normal">
+            {title}
+          </Link>
+        ))}
+      </p>
+    </section>
   )
 }
