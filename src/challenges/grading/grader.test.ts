@@ -93,7 +93,7 @@ describe('partial credit', () => {
     const result = await grade(uniqueIds, `// Mine\n${readSolution('03-unique-ids')}`, { seed: 4_294_967_295 })
     expect(result).toMatchObject({ status: 'graded', score: 1, flags: [{ kind: 'shipped-solution' }] })
     expect(result.summary).toMatch(
-      /^2 of 2 runs passed\. The first 1,100 IDs .* assumes that the other IDs are unique too\. Bug search: no bug found in \d+ runs?\.$/,
+      /^2 of 2 runs passed\. A sample .* assumes that all others are unique too\. Bug search: no bug found in \d+ runs?\.$/,
     )
     expect(await grade(custom, readSolution('02-durable-store'))).toMatchObject({ score: 1 })
   })
@@ -136,7 +136,9 @@ describe('the work limit', () => {
     const program = `disk = { n: 0 }\nserve('generate', (r) => { ${slowLoop} reply(r, me + disk.n++) })`
     const { status, summary, requirements } = await grade(uniqueIds, program, { runs: 1, searchEvents: 100_000 })
     expect(status).toBe('not-graded')
-    expect(summary).toMatch(/^1 of 1 run passed\. Only the IDs .* unique too\. The bug search reached the work limit/)
+    expect(summary).toMatch(
+      /^1 of 1 run passed\. The IDs of the test runs .* unique too\. The bug search reached the work limit/,
+    )
     expect(requirements.filter(({ score }) => score !== 1)).toMatchObject([{ id: 'search', score: null }])
   })
 

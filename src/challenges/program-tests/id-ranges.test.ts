@@ -4,6 +4,7 @@ import { expect, test } from 'vitest'
 import { gradeChallengeSubmission } from '#challenges/grading/grader.ts'
 import type { CodingChallenge } from '#challenges/levels/challenge.ts'
 import { findChallengeVersion } from '#challenges/levels/registry.ts'
+import { buildFailureReport } from '#challenges/reports/failure-report.ts'
 import { toProgramFields } from '#engine/simulator/program/user-program.ts'
 import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
 import { buildChallengeScenario } from './base-scenario.ts'
@@ -42,16 +43,26 @@ const askFirstServer = `
   on('ask', ({ request }) => reply(request, ++disk.last))`
 
 test.each([
-  ['ranges of a billion', createProgram('server * 1e9 + disk.last'), /up to request number 1,000,000,000\./],
-  ['a random UUID', createProgram('Math.random() + "-" + Math.random()'), /a sample/],
+  ['ranges of a billion', createProgram('server * 1e9 + disk.last'), /first 1,000,000,000 IDs/],
+  ['a random UUID', createProgram('Math.random() + "-" + Math.random()'), /^A sample/],
   ['a new block after 500 IDs', createProgram('server * 500 + disk.last', takeNextBlock('500')), /1,100 IDs[^,]*$/],
-  ['a new block after 25,000 IDs', createProgram('server * 25000 + disk.last', takeNextBlock('25000')), /25,003\./],
+  [
+    'a new block after 25,000 IDs',
+    createProgram('server * 25000 + disk.last', takeNextBlock('25000')),
+    /first 25,003 IDs/,
+  ],
   ['blocks that are reserved on disk', idBlocks, /1,100 IDs[^,]*$/],
-  ['a central counter', askFirstServer, /^Only the IDs of the test runs/],
+  ['a central counter', askFirstServer, /^The IDs of the test runs/],
 ])('a program with %s passes, and the verdict says what was compared', async (_, text, scope) => {
   const { holds, verdicts } = await run(text)
   expect(holds).toBe(true)
   expect(getIdRangesScope(verdicts)).toMatch(scope)
+})
+
+test('the report lists no steps, because the run has no duplicate', async () => {
+  const protocol = await loadProtocolFor(toProgramFields(createProgram('server * 1000 + disk.last')))
+  const report = buildFailureReport(protocol, runGradingTestCases(challenge, protocol, 1, ['everybodyAsked']))
+  expect(report).toMatchObject({ headline: 'Your program repeats an ID after many requests.', size: '', steps: [] })
 })
 
 test('a duplicate that a short run can have is left to the check of the responses', async () => {

@@ -86,17 +86,17 @@ function describeDuplicate({ first, second }: Duplicate): string {
   const describeRequest = ({ request, followsRestart }: SampledId) =>
     `its request number ${formatNumber(request)}${followsRestart ? ', if it restarts just before that request' : ''}`
 
-  const finding = `With more requests than this run has, ${first.server} returns the ID ${quoteValue(first.id)} for ${describeRequest(first)}. ${second.server} returns the same ID for ${describeRequest(second)}.`
+  const finding = `In a run with enough requests, ${first.server} returns the ID ${quoteValue(first.id)} for ${describeRequest(first)}. ${second.server} returns the same ID for ${describeRequest(second)}.`
   return second.request > CONSECUTIVE_REQUESTS
     ? `${finding} The test skipped most of these requests. It assumes that they change the server’s counters as the first ${formatNumber(CONSECUTIVE_REQUESTS)} did.`
     : finding
 }
 
 function describeScope(lastRequest: number): string {
-  const assumption = 'The result assumes that the other IDs are unique too.'
+  const assumption = 'The result assumes that all others are unique too.'
   if (lastRequest < CONSECUTIVE_REQUESTS)
-    return `Only the IDs of the test runs were compared, because the program needs messages, timers or much time to issue more. ${assumption}`
+    return `The IDs of the test runs are unique. The program needs messages, timers or much time to issue more. ${assumption}`
   if (lastRequest === CONSECUTIVE_REQUESTS)
     return `The first ${formatNumber(lastRequest)} IDs of each server are unique. ${assumption}`
-  return `The first ${formatNumber(CONSECUTIVE_REQUESTS)} IDs of each server are unique, and so is a sample up to request number ${formatNumber(lastRequest)}. ${assumption}`
+  return `A sample of each server’s first ${formatNumber(lastRequest)} IDs is unique. ${assumption}`
 }

@@ -24,6 +24,7 @@ import {
   type RecordedServerStep,
 } from '#challenges/program-tests/server-steps.ts'
 import type { GradedRun } from '#challenges/program-tests/grade.ts'
+import { ID_RANGES_CHECK_ID } from '#challenges/program-tests/id-ranges.ts'
 import { shrinkFailingRun } from '#challenges/program-tests/shrink.ts'
 import { plural } from '#engine/lib/format-text.ts'
 import { describeFailureCause, describeAnomalousDelivery } from './causes.ts'
@@ -31,7 +32,7 @@ import { describeFailureCause, describeAnomalousDelivery } from './causes.ts'
 export interface ProgramFailureReport {
   /** One-sentence summary, e.g. `Your program lost Ben’s write of 4.` */
   readonly headline: string
-  /** Number of faults and requests in the counterexample, as text. Empty if the program ran no steps. */
+  /** Number of faults and requests in the counterexample, as text. Empty if the run does not show the violation. */
   readonly size: string
   readonly why: string
   /** The events that lead to the violation, sorted by time. */
@@ -68,6 +69,10 @@ export function buildFailureReport(
   const run = recordServerSteps(scenario, protocol)
   const { plan, operations } = run
   const why = humanizeIdsAndTimes(violation.why, plan)
+  const headline = getHeadline(violation, operations, plan)
+  // The duplicate is not in this run, so its steps are no counterexample.
+  if (violation.check === ID_RANGES_CHECK_ID) return { headline, size: '', why, steps: [], scenario }
+
   const { causes, elections } =
     challenge && stepCount > 0
       ? findFailureCauses(challenge, run, violation)
@@ -86,7 +91,7 @@ export function buildFailureReport(
     .filter(({ at }) => at <= end)
     .toSorted((a, b) => a.at - b.at || a.id - b.id)
   return {
-    headline: getHeadline(violation, operations, plan),
+    headline,
     size: stepCount === 0 ? '' : describeSize(scenario, operations.length, isMinimal),
     why,
     steps: [...steps, { at: end, kind: 'broken', summary: why } as const].map(({ at, kind, summary }) => ({
@@ -264,7 +269,7 @@ function getHeadline(
     'serves-requests': 'Your program has no handler for a client’s request.',
     'answers-say-what-was-asked': `Your program’s response to ${client} does not match what ${client} sent.`,
     'answers-differ': 'Your program issued the same ID twice.',
-    'id-ranges': 'Your program repeats an ID after many requests.',
+    [ID_RANGES_CHECK_ID]: 'Your program repeats an ID after many requests.',
     'all-know-in-the-end': second
       ? `Your program did not deliver ${quoteValue(second.op.value)} to ${client}.`
       : `Your program returned a value to ${client} that no client had sent.`,

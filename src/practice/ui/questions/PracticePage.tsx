@@ -155,7 +155,7 @@ function UnfinishedQuestions() {
       <h2 className="pb-2 text-20 font-bold">Continue an unfinished question</h2>
       <p className="flex flex-wrap gap-2">
         {questions.map(({ page, title }) => (
-          <Link key={page} href={page} className="site-chip whitespace-normal">
+          <Link key={page} href={page} className="site-chip">
             {title}
           </Link>
         ))}

@@ -3,6 +3,7 @@ import type { RunPlan } from '#engine/simulator/plan.ts'
 import type { CodingChallenge } from '#challenges/levels/challenge.ts'
 import { humanizeIdsAndTimes } from '#visualizer/scene/text/event-sentences.ts'
 import type { GradedRun } from '#challenges/program-tests/grade.ts'
+import { ID_RANGES_CHECK_ID } from '#challenges/program-tests/id-ranges.ts'
 import { usePlayerState, useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
 import { runInWorker } from '#visualizer/base/ui/browser/workers.ts'
 import type { GradingState } from './useGrading.ts'
@@ -33,7 +34,7 @@ export function ShownRunVerdict({
     <p className="my-1 border-s-4 border-ink ps-2 leading-snug">
       <strong>{getRunLabel(testIndex, isEdited)}</strong> {graded.holds === null && `Undecided. `}
       {graded.holds || why === undefined ? 'All guarantees hold.' : humanizeIdsAndTimes(why, plan)}
-      {graded.violation && (
+      {graded.violation && graded.violation.check !== ID_RANGES_CHECK_ID && (
         <button
           type="button"
           className="ms-2 underline underline-offset-4"
