@@ -1,5 +1,6 @@
 import { expect, type BrowserContext, type Page } from '@playwright/test'
 import storage from '#app/ui/compatibility/1.4/browser-storage.json' with { type: 'json' }
+import storage15 from '#app/ui/compatibility/1.5/browser-storage.json' with { type: 'json' }
 import { workKinds } from '#visualizer/base/ui/storage/work-names.ts'
 import {
   drawer,
@@ -123,6 +124,18 @@ test('all that version 1.4 stored opens, also on another computer from a backup'
       await kind.expectEdit(other, 2)
     })
   await other.context().close()
+})
+
+test('all that version 1.5 stored opens', { tag: '@soak' }, async ({ page }) => {
+  await writeBrowserStorage(page, storage15)
+  // The mock exam must still be running.
+  await page.clock.setSystemTime(JSON.parse(storage15.localStorage['faultline.practice-exam']).endsAtMs - 3_600_000)
+  // The long history has replaced the short one.
+  for (const kind of kindsOfWork.filter(({ stores }) => !stores.includes('pasted-history')))
+    await test.step(kind.title, async () => {
+      await kind.open(page)
+      await kind.expectEdit(page, 0)
+    })
 })
 
 test('a deleted gradebook leaves the storage at once, and Your work restores it', async ({ page, context }) => {

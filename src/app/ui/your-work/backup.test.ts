@@ -1,8 +1,11 @@
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import stored14 from '#app/ui/compatibility/1.4/browser-storage.json' with { type: 'json' }
+import stored15 from '#app/ui/compatibility/1.5/browser-storage.json' with { type: 'json' }
 import { storedPrograms, storeProgram } from '#challenges/ui/editor/programs/storage.ts'
 import { resetAllProgress } from '#course/ui/progress/progress-reset.ts'
 import { sheetsForm } from '#practice/ui/questions/sheets-store.ts'
+import { listUnfinishedQuestions } from '#practice/ui/questions/unfinished-questions.ts'
+import { readPastedHistory } from '#real-systems/ui/history-checker/pasted-history.ts'
 import { changeGradebook, deleteGradebook, loadGradebook } from '#teach/ui/gradebook/database.ts'
 import { recordStepDone, savePosition, storedPath } from '#visualizer/lessons/ui/finished-steps.ts'
 import { useDeletions } from '#visualizer/player/ui/state/deletions.ts'
@@ -49,28 +52,42 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-describe('what version 1.4 stored', () => {
-  beforeEach(() => {
-    vi.stubGlobal('localStorage', createStorage(stored14.localStorage))
-    vi.stubGlobal('sessionStorage', createStorage(stored14.sessionStorage))
-  })
+function stubStorage(stored: Record<'localStorage' | 'sessionStorage', Record<string, string>>): void {
+  vi.stubGlobal('localStorage', createStorage(stored.localStorage))
+  vi.stubGlobal('sessionStorage', createStorage(stored.sessionStorage))
+}
 
-  test('is read by its store, and is in the backup', async () => {
-    const keys = Object.keys({ ...stored14.localStorage, ...stored14.sessionStorage })
-    const workKeys = keys.filter((key) => Object.hasOwn(workStores, key.split('.')[1] ?? ''))
-    const { items, contains } = await backUp()
+test.each([
+  ['1.4', stored14],
+  ['1.5', stored15],
+])('what version %s stored is read by its store, and is in the backup', async (_, stored) => {
+  stubStorage(stored)
+  const keys = Object.keys({ ...stored.localStorage, ...stored.sessionStorage })
+  const workKeys = keys.filter((key) => Object.hasOwn(workStores, key.split('.')[1] ?? ''))
+  const { items, contains } = await backUp()
 
-    expect(items.map(({ name, id }) => ['faultline', name, id].filter(Boolean).join('.')).toSorted()).toEqual(
-      workKeys.toSorted(),
-    )
-    expect(contains).toEqual(['students’ names', 'exam keys'])
-  })
+  expect(items.map(({ name, id }) => ['faultline', name, id].filter(Boolean).join('.')).toSorted()).toEqual(
+    workKeys.toSorted(),
+  )
+  expect(contains).toEqual(['students’ names', 'exam keys'])
+})
 
-  test('moves from its tab to the browser with the next change', () => {
-    sheetsForm.update((form) => ({ ...form, name: 'Resit' }))
-    vi.stubGlobal('sessionStorage', createStorage())
-    expect(sheetsForm.read()).toMatchObject({ name: 'Resit', names: expect.stringContaining('edit2') })
-  })
+test('what version 1.4 kept for its tab moves to the browser with the next change', () => {
+  stubStorage(stored14)
+  sheetsForm.update((form) => ({ ...form, name: 'Resit' }))
+  vi.stubGlobal('sessionStorage', createStorage())
+  expect(sheetsForm.read()).toMatchObject({ name: 'Resit', names: expect.stringContaining('edit2') })
+})
+
+test('version 1.5 stored a long history, a version of a task, and unfinished questions', async () => {
+  stubStorage(stored15)
+  const records = stored15.databases[0]?.stores[0]?.records.map((record: unknown[]) => record[1])
+  const outcomes = await restoreBackup({ ...(await backUp()), items: [], entries: records ?? [] })
+
+  expect(new Set(outcomes)).toEqual(new Set(['restored']))
+  expect(readPastedHistory()).toMatch(/^edit2 x{200000}$/)
+  expect(storedPrograms.at('cloakroom').read()?.taskVersion).toBe(2)
+  expect(listUnfinishedQuestions()).toHaveLength(3)
 })
 
 test('a backup does not replace a newer program', async () => {
