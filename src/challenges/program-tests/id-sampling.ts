@@ -110,7 +110,7 @@ class CounterPredictor {
   }
 }
 
-/** Calls one server's handlers. A call gives no result if the server cannot go on alone. */
+/** Calls one server's handlers. A call gives no result if the handler fails, starts a timer or does not reply. */
 class ServerDriver {
   readonly #server: SampledServer
   #fuelLeft = MAX_FUEL

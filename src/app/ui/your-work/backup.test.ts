@@ -3,17 +3,20 @@ import stored14 from '#app/ui/compatibility/1.4/browser-storage.json' with { typ
 import stored15 from '#app/ui/compatibility/1.5/browser-storage.json' with { type: 'json' }
 import { storedPrograms, storeProgram } from '#challenges/ui/editor/programs/storage.ts'
 import { resetAllProgress } from '#course/ui/progress/progress-reset.ts'
+import { saveOpenAnswer } from '#practice/ui/questions/answer-store.ts'
 import { sheetsForm } from '#practice/ui/questions/sheets-store.ts'
 import { listUnfinishedQuestions } from '#practice/ui/questions/unfinished-questions.ts'
 import { readPastedHistory } from '#real-systems/ui/history-checker/pasted-history.ts'
 import { changeGradebook, deleteGradebook, loadGradebook } from '#teach/ui/gradebook/database.ts'
 import { recordStepDone, savePosition, storedPath } from '#visualizer/lessons/ui/finished-steps.ts'
 import { useDeletions } from '#visualizer/player/ui/state/deletions.ts'
+import type { WorkspaceOpener } from '#visualizer/player/ui/state/workspace.ts'
 import { taskAnswers } from '#visualizer/sandbox/ui/controls/task-answers.ts'
 import { stubWorkDb } from '#visualizer/share/ui/saved-work/testing/work-db.ts'
 import { createWorkSlot, getEntryTitle, loadWork, saveWork } from '#visualizer/share/ui/saved-work/work-store.ts'
 import { createBackup, selectAllWork } from './backup.ts'
 import { restoreBackup } from './restore.ts'
+import { loadWorkRows } from './work-rows.ts'
 import { workStores } from './work-stores.ts'
 import { dismissMessages } from '#visualizer/player/ui/state/actions/overlays.ts'
 
@@ -88,6 +91,12 @@ test('version 1.5 stored a long history, a version of a task, and unfinished que
   expect(readPastedHistory()).toMatch(/^edit2 x{200000}$/)
   expect(storedPrograms.at('cloakroom').read()?.taskVersion).toBe(2)
   expect(listUnfinishedQuestions()).toHaveLength(3)
+})
+
+test('an unfinished question has a row of its own, and is in no other row', async () => {
+  saveOpenAnswer({ type: 'ntp-offset', version: 1, seed: 7 }, { delay: '12' })
+  const rows = await loadWorkRows({} as WorkspaceOpener)
+  expect(rows).toMatchObject([{ title: 'NTP offset and delay', details: ['Unfinished question'] }])
 })
 
 test('a backup does not replace a newer program', async () => {
