@@ -1,4 +1,4 @@
-import type { Micros, NoteEvent, OperationRecord } from '#kit'
+import type { DefaultClientState, Micros, NodeId, NodeState, NoteEvent, OperationRecord } from '#kit'
 import {
   because,
   definePremises,
@@ -81,7 +81,11 @@ export const results: ResultRules<State, Config, NoteName> = {
       case 'different-result':
         return explainOtherValue(statement, context)
       case 'tolerated':
-        return explainMessage(statement, context) ?? explainSuccess(statement, context)
+        return (
+          explainStrandedClient(statement, context) ??
+          explainMessage(statement, context) ??
+          explainSuccess(statement, context)
+        )
       case 'recovered':
         return explainSuccess(statement, context)
       default:
@@ -366,6 +370,19 @@ const WRITE_NEEDS = {
   callbacks: 'the client’s own cache, the server and the caches that have a copy',
   leases: 'the client’s own cache, the server and the caches that have a lease',
   'look-aside': 'the client’s own web server, the database and the cache',
+}
+
+const usesOnly = (server: NodeId | undefined, { context }: NodeState): boolean =>
+  (context as DefaultClientState | undefined)?.servers.every((id) => id === server) ?? false
+
+/** A client whose own server is down may send no request, so the success of another client would hide that. */
+function explainStrandedClient({ fact, request, at }: Statement, context: Context): string | undefined {
+  const { run, names } = context
+  const target = run.serversAt(at).find(({ id, up }) => id === getTarget(context) && up === 'down')
+  const stranded = run.worldAt(at).nodes.find(({ client, state }) => client && usesOnly(target?.id, state))
+  if (!target || !stranded || request?.outcome !== 'ok' || request.client === stranded.state.id) return undefined
+
+  return `${fact}, but ${names(stranded.state.id)} cannot be served: ${getNeeds(context)['request']}, and ${names(target.id)} is down`
 }
 
 function explainSuccess(statement: Statement, context: Context): string | undefined {

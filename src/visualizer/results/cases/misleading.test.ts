@@ -48,7 +48,7 @@ test('a transaction that was stuck already is not blamed on a later crash, or on
 
 test('a request that has ended is not still blocked by a partition that has healed', async () => {
   const text = await describeLink('#AOBFx5EJp9D-ahCc3hcPdsDVOX5BotICOy-GVmC2TRAmlqDd_ojw9hOLIF3a8tJSaM1TTtMUcs60PUn0')
-  expect(text).toContain('Tolerated: Ana’s x = 6 succeeds')
+  expect(text).toMatch(/Tolerated: Ana’s x = 6 succeeds, but Ben cannot be served: .* web server, and W2 is down/)
   expect(text).not.toMatch(/Still blocked|partition/)
 })
 
