@@ -27,9 +27,10 @@ export const findLatestResult = (player: Player, answer: FaultAnswer | undefined
 
 /** Returns the outcome of the user's latest request. It stays until the next action, or until a new failure of safety. */
 export function findRequestResult(player: Player, answer: FaultAnswer | undefined): RequestResult | undefined {
-  const result = answer?.requestResults?.findLast(({ at }) => at <= player.getState().at)
+  const isCurrent = ({ at, requestedAt, subject }: RequestResult) =>
+    at <= player.getState().at && !hasActedSince(player, requestedAt, subject.request)
+  const result = answer?.requestResults?.findLast(isCurrent)
   if (!result || isSteppedTo(player, result.at)) return undefined
-  if (hasActedSince(player, result.requestedAt, result.subject.request)) return undefined
 
   const ofEdit = findLatestResult(player, answer)
   return ofEdit && takesPrecedence(ofEdit, result, player) ? undefined : result

@@ -6,7 +6,7 @@ import { wasResponseAwaited, type OperationRecord } from '#engine/simulator/worl
 import { describeClientRequest } from '#visualizer/captions/phrases.ts'
 import { describeIntervention } from '#visualizer/scene/text/intervention-labels.ts'
 import { toCandidate, withAside, type Candidate } from './candidate.ts'
-import { findLastingHarm } from './choice/lasting-harm.ts'
+import { findHarmAt, selectLasting } from './choice/lasting-harm.ts'
 import { createContext, type Context } from './context.ts'
 import { findCandidates, findChangedRequests } from './finding/candidates.ts'
 import { compareWithoutFaults } from './finding/comparison.ts'
@@ -142,8 +142,8 @@ const toOutcome = (outcome: Outcome, request: OperationRecord, context: Context)
 /** Tags an outcome with a worse harm that lasts. */
 function withBrokenCluster(outcomes: readonly Candidate[], found: readonly Candidate[]): readonly Candidate[] {
   const [outcome] = outcomes
-  const harm = findLastingHarm(found)
-  const isWorse = outcome && harm && harm.kind !== outcome.kind && isMoreSevere(harm, outcome)
+  const harm = outcome && findHarmAt(outcome.since, selectLasting(found))
+  const isWorse = harm && harm.kind !== outcome.kind && isMoreSevere(harm, outcome)
   return isWorse ? withAside(outcomes, { is: 'lasting', other: harm }, harm.since) : outcomes
 }
 

@@ -1,10 +1,17 @@
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
 import { isBlocked } from '#engine/simulator/network/reachability.ts'
-import type { Micros } from '#engine/simulator/protocol.ts'
+import { toRequestId } from '#engine/simulator/nodes/requests.ts'
+import { microsToMs, msToMicros, type Micros } from '#engine/simulator/protocol.ts'
+import { ignoreScenarioError } from '#engine/simulator/scenario/errors.ts'
+import type { OperationRecord } from '#engine/simulator/world.ts'
 import { uniqueBy } from '#engine/lib/lists.ts'
+import { omit } from '#engine/lib/omit.ts'
+import type { Run } from '#engine/run/run.ts'
 import { isLasting, withAside, type Candidate } from '../candidate.ts'
 import { createContext, type Context } from '../context.ts'
 import { findCandidates } from '../finding/candidates.ts'
 import { compareWithoutFaults } from '../finding/comparison.ts'
+import { observeRun } from '../finding/observed-run.ts'
 import { getRequests } from '../finding/requests.ts'
 import { selectResults } from '../ranking.ts'
 import { MILD_KINDS, UNSAFE_KINDS } from '../result.ts'
@@ -13,6 +20,8 @@ import { MILD_KINDS, UNSAFE_KINDS } from '../result.ts'
 
 /** Harm that shows more than this many seconds of playback after a result is not mentioned with it. */
 const MAX_ASIDE_SECONDS = 15
+/** A repeated request has this many seconds of playback to succeed. */
+const REPEAT_SECONDS = 20
 
 /** If the user's faults keep the cluster broken, that replaces a harmless result. Any other harm becomes an aside. */
 export function withLastingHarm(own: readonly Candidate[], found: readonly Candidate[], context: Context) {
@@ -24,8 +33,8 @@ export function withLastingHarm(own: readonly Candidate[], found: readonly Candi
   if (outage) return withAside([{ ...outage, isOfCombinedFaults: true }], { is: 'hidden', other: last }, last.since)
 
   const ofAction = [...own, ...found.filter(({ occursInBaseline }) => !occursInBaseline)]
-  const isNews = (other: Candidate) => !ofAction.some((result) => covers(result, other)) && !isOver(other, last.since)
-  const harm = selectResults(harms.filter(isNews)).at(-1)
+  const isNews = (other: Candidate) => !ofAction.some((result) => covers(result, other))
+  const harm = findHarmAt(last.since, harms.filter(isNews))
   return harm && isTimely(harm, last, context) ? withAside(own, { is: 'lasting', other: harm }, harm.since) : own
 }
 
@@ -35,11 +44,16 @@ function listLastingHarm(found: readonly Candidate[], context: Context): readonl
   return selectLasting(withoutFaults ? findCandidates(createContext(withoutFaults)) : found)
 }
 
-/** Returns the most severe harm that does not end. */
-export const findLastingHarm = (found: readonly Candidate[]): Candidate | undefined =>
-  selectResults(selectLasting(found)).at(-1)
+/** Returns the most severe of some lasting harms that is not over at the time `at`. */
+export function findHarmAt(at: Micros, harms: readonly Candidate[]): Candidate | undefined {
+  const harm = selectResults(harms.filter((other) => !hasHealed(other, at))).at(-1)
+  if (!harm || !succeedsIfRepeated(harm, at)) return harm
 
-function selectLasting(candidates: readonly Candidate[]): readonly Candidate[] {
+  const others = harms.filter((other) => !covers(harm, other))
+  return findHarmAt(at, others)
+}
+
+export function selectLasting(candidates: readonly Candidate[]): readonly Candidate[] {
   const hasEnded = ({ kind }: Candidate) =>
     candidates.some((other) => other.kind === kind && other.duration !== undefined)
   return candidates.filter((harm) => (isLasting(harm) || isFailure(harm)) && !hasEnded(harm) && !isOvertaken(harm))
@@ -59,11 +73,31 @@ function isOvertaken({ kind, request, context: { run } }: Candidate): boolean {
 }
 
 /** Returns true if by `at` a request has ended, and the partitions and cuts that stopped its messages have healed. */
-function isOver({ request, undelivered, context }: Candidate, at: Micros): boolean {
+function hasHealed({ request, undelivered, context }: Candidate, at: Micros): boolean {
   if ((request?.returnedAt ?? Infinity) > at || undelivered.length === 0) return false
 
   const world = context.run.worldAt(at)
   return undelivered.every(({ why, from, to }) => why === 'blocked' && !isBlocked(world, from, to))
+}
+
+/** A request that has ended does not show that its client is still harmed, so a copy of the run sends it again. */
+function succeedsIfRepeated({ kind, request, context: { run, second } }: Candidate, from: Micros): boolean {
+  if (request?.returnedAt === undefined || kind === 'unavailable-write') return false
+
+  const at = Math.max(from, request.returnedAt) + 1
+  const until = at + REPEAT_SECONDS * second
+  const copy = ignoreScenarioError(() => observeRun(withRepetition(run.source, request, at), at, until))
+  const repeated = copy?.worldAt(until).operations.find(({ op }) => op.id === toRequestId(request.client, at))
+  return repeated?.outcome === 'ok'
+}
+
+/** The repetition replaces the client's later requests, behind which it could wait. */
+function withRepetition(run: Run, { client, op, calledAt }: OperationRecord, at: Micros): Run {
+  const isLater = (entry: Intervention) =>
+    entry.do === 'op' && entry.client === client && msToMicros(entry.atMs) > calledAt
+  const fields = omit(op, 'id', 'hasDefaultKey', 'message')
+  const script = run.plan.script.filter((entry) => !isLater(entry))
+  return run.edit([...script, { ...fields, do: 'op', client, atMs: microsToMs(at) }])
 }
 
 export function breaksCluster(harm: Candidate): boolean {

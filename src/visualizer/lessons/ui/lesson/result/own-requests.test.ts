@@ -64,6 +64,23 @@ describe('a request after a fault', () => {
     })
   })
 
+  test.for(['n1', 'n3'])('has no tag for a request that failed before its client left %s', async (node) => {
+    const user = click((await SandboxUser.open('zookeeper')).wait(10), 'Lock').wait(8)
+    click(user.act({ do: 'crash', node }).wait(30), 'Unlock')
+
+    expect(user.player.world().operations.filter(({ outcome }) => /unknown|failed/.test(outcome))).toHaveLength(1)
+    expect(await readHeadline(user.wait(10.1))).toMatchObject({ name: 'OK', tags: [] })
+  })
+
+  test('keeps the caption when an earlier request ends after it', async () => {
+    const user = click((await SandboxUser.open('zookeeper')).wait(10), 'Lock').wait(8)
+    click(user.act({ do: 'crash', node: 'n2' }).wait(30), 'Lock')
+    click(user.wait(10), 'Unlock').wait(20.1)
+
+    expect(user.player.world().operations.filter(({ outcome }) => outcome === 'open')).toEqual([])
+    expect((await readHeadline(user)).text).toBe('Ana’s “unlock” succeeds, although S2 is down.')
+  })
+
   test('that proposes a value names the chosen one, and does not succeed', async () => {
     const user = await afterKill('paxos', 'n3')
     user.player.intervene({ do: 'op', op: 'propose', value: 'V', client: 'c1', to: 'n1' })
