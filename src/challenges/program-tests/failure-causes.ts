@@ -1,7 +1,7 @@
 import type { Verdict } from '#engine/checkers/verdict.ts'
 import { msToMicros, type NodeId, type NodeState } from '#engine/simulator/protocol.ts'
 import type { TraceEvent, TraceEventOf } from '#engine/simulator/trace.ts'
-import { hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import type { NodeSnapshot, OperationRecord, WorldSnapshot } from '#engine/simulator/world.ts'
 import type { CodingChallenge } from '#challenges/levels/challenge.ts'
 import { ddmin } from '#engine/fault-search/ddmin.ts'
@@ -129,7 +129,7 @@ function findForgottenVariables(
     return STORES.flatMap((store) =>
       Object.entries(old[store] ?? {})
         // A leader that stays the leader would only undo the crash.
-        .filter(([name, before]) => name !== 'role' && !hasSameJsonText(before, now[store]?.[name]))
+        .filter(([name, before]) => name !== 'role' && !isSameJsonValue(before, now[store]?.[name]))
         .map(([name, before]) => ({
           step,
           place: store,

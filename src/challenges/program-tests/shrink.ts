@@ -6,7 +6,7 @@ import { createRunPlan, type RunPlan } from '#engine/simulator/plan.ts'
 import { ignoreScenarioError } from '#engine/simulator/scenario/errors.ts'
 import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import { Simulation, type SimulationSnapshot } from '#engine/simulator/simulation.ts'
-import { hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import type { CodingChallenge } from '#challenges/levels/challenge.ts'
 import { ddmin } from '#engine/fault-search/ddmin.ts'
 import { shrinkScenario } from '#engine/fault-search/shrink.ts'
@@ -151,10 +151,10 @@ const hasForbiddenLoss = ({ faults, links }: CodingChallenge, { script }: Scenar
 /** Returns the snapshots of an earlier run that are also valid for `plan`, and a plan that can continue from them. */
 function reuseCheckpoints(plan: RunPlan, earlier: CheckpointedRun | undefined): CheckpointedRun {
   const getSetup = ({ scenario }: RunPlan) => ({ ...scenario, program: undefined, script: [], endMs: 0 })
-  if (!earlier || !hasSameJsonText(getSetup(plan), getSetup(earlier.plan))) return { plan, snapshots: [] }
+  if (!earlier || !isSameJsonValue(getSetup(plan), getSetup(earlier.plan))) return { plan, snapshots: [] }
   const script = plan.script
   const old = earlier.plan.script
-  const found = script.findIndex((line, i) => !hasSameJsonText(line, old[i]))
+  const found = script.findIndex((line, i) => !isSameJsonValue(line, old[i]))
   const same = found < 0 ? script.length : found
   const differsAt = msToMicros(
     Math.min(plan.scenario.endMs, ...[script[same], old[same]].flatMap((line) => line?.atMs ?? [])),

@@ -3,7 +3,7 @@ import { describeOperationRecord } from '#engine/checkers/verdict-text.ts'
 import type { RunPlan } from '#engine/simulator/plan.ts'
 import { isRecord } from '#engine/simulator/scenario/errors.ts'
 import type { TraceEventOf } from '#engine/simulator/trace.ts'
-import { hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import type { OperationRecord } from '#engine/simulator/world.ts'
 import { omit } from '#engine/lib/omit.ts'
 import type { FailureCause } from '#challenges/program-tests/failure-causes.ts'
@@ -125,7 +125,7 @@ export function describeAnomalousDelivery(
 
 /** Lists the short values that differ between two versions of a variable, by their paths. */
 function listChanges(path: string, old: unknown, now: unknown, plan: RunPlan): readonly string[] {
-  if (hasSameJsonText(old, now)) return []
+  if (isSameJsonValue(old, now)) return []
   if (isRecord(old) && isRecord(now))
     return Object.keys(now).flatMap((name) => listChanges(`${path}.${name}`, old[name], now[name], plan))
   const before = formatData(old, plan)

@@ -1,7 +1,8 @@
 import { isFault, type Intervention, type InterventionKind } from '#engine/simulator/faults/interventions.ts'
 import { msToMicros } from '#engine/simulator/protocol.ts'
 import type { LearnerGoalSpec, Scenario } from '#engine/simulator/scenario/schema.ts'
-import { hasSameJsonText, subtractInterventions } from '#engine/simulator/scenario/user-edits.ts'
+import { subtractInterventions } from '#engine/simulator/scenario/user-edits.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import { canEndFault, getInterventionTarget, interventionStartsFault } from './learner-edits.ts'
 
 /** Checks what a goal says to keep: the scenario's own faults, and the nodes and links that must stay free of faults. */
@@ -28,7 +29,7 @@ export function findUndoneFault(
   authored: Pick<Scenario, 'script' | 'endMs'>,
 ): UndoneFault | undefined {
   const edited = subtractInterventions(script, authored.script)
-  const kept = script.find((entry) => hasSameJsonText(entry, fault)) ?? findEditedFault(fault, edited)
+  const kept = script.find((entry) => isSameJsonValue(entry, fault)) ?? findEditedFault(fault, edited)
   if (!kept) return undefined
 
   const undone = (how: UndoneFault['how']): UndoneFault => ({ is: 'faultUndone', kind: fault.do, how })

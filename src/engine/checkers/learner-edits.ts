@@ -1,4 +1,5 @@
-import { subtractInterventions, hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import { subtractInterventions } from '#engine/simulator/scenario/user-edits.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import {
   interventionKinds,
   getInterventionTraits,
@@ -63,7 +64,7 @@ function faultsAdded(script: Script, base: Script): readonly InterventionKind[] 
 
 export function getChangedSettings(run: LearnerEditableFields, authored: LearnerEditableFields): ReadonlySet<string> {
   const knobs = Object.keys({ ...authored.knobs, ...run.knobs }).filter(
-    (knob) => !hasSameJsonText(run.knobs?.[knob], authored.knobs?.[knob]),
+    (knob) => !isSameJsonValue(run.knobs?.[knob], authored.knobs?.[knob]),
   )
   const off = run.rulesOff ?? []
   const authoredOff = authored.rulesOff ?? []
@@ -104,8 +105,8 @@ export function scriptChangesSetting({ script }: LearnerEditableFields, name: st
   const values = script.flatMap((entry) =>
     entry.do === 'set' && settingName(entry) === name ? [entry.rule === undefined ? entry.value : entry.on] : [],
   )
-  const first = values.findIndex((other) => hasSameJsonText(other, value))
-  return values.slice(first + 1).some((other) => !hasSameJsonText(other, value))
+  const first = values.findIndex((other) => isSameJsonValue(other, value))
+  return values.slice(first + 1).some((other) => !isSameJsonValue(other, value))
 }
 
 /** A learner's change to the authored script, other than adding a fault or changing a setting. */
@@ -136,7 +137,7 @@ export function getNonFaultScriptEdits(
     return index >= 0
   }
   const isNear = (a: Intervention, b: Intervention) => Math.abs(a.atMs - b.atMs) <= NEAR_FRACTION * authored.endMs
-  const isMoved = (a: Intervention, b: Intervention) => hasSameJsonText({ ...a, atMs: b.atMs }, b)
+  const isMoved = (a: Intervention, b: Intervention) => isSameJsonValue({ ...a, atMs: b.atMs }, b)
   const shifted = missing.filter((entry) => takeMatch(entry, (other) => isMoved(other, entry) && isNear(other, entry)))
   const far = missing.filter((entry) => !shifted.includes(entry) && takeMatch(entry, (other) => isMoved(other, entry)))
   const moved = [...shifted, ...far]
@@ -180,7 +181,7 @@ export function keepsScriptedPartitions(
   return partitionsIn(script).every(({ atMs, sides }) => {
     const latestMs = Math.min(...requestTimesMs.filter((ms) => ms >= atMs))
     return partitionsIn(run.script).some(
-      (entry) => entry.atMs <= latestMs && hasSameJsonText(peersBySide(entry.sides), peersBySide(sides)),
+      (entry) => entry.atMs <= latestMs && isSameJsonValue(peersBySide(entry.sides), peersBySide(sides)),
     )
   })
 }

@@ -1,4 +1,4 @@
-import { hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import { isFault, type Intervention, type InterventionKind } from '#engine/simulator/faults/interventions.ts'
 import { usesManualDelivery } from '#engine/simulator/network/scheduler-moves.ts'
 import type { LearnerGoalSpec, LearnerGoalCondition } from '#engine/simulator/scenario/schema.ts'
@@ -215,7 +215,7 @@ function findUnmetSettings(
   authored: AuthoredScenario,
 ): readonly UnmetGoalCondition[] {
   const hasValueThroughout = (name: string, value: (typeof settings)[string]) =>
-    hasSameJsonText(getSettingAtRunStart(run, authored, name), value) && !scriptChangesSetting(run, name, value)
+    isSameJsonValue(getSettingAtRunStart(run, authored, name), value) && !scriptChangesSetting(run, name, value)
 
   return Object.entries(settings)
     .filter(([name, value]) => value !== null && !hasValueThroughout(name, value))

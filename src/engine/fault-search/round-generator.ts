@@ -3,7 +3,7 @@ import type { Protocol } from '#engine/simulator/protocol.ts'
 import { createKeyedRng, type KeyedRng } from '#engine/simulator/primitives/keyed-rng.ts'
 import type { Intervention } from '#engine/simulator/faults/interventions.ts'
 import { restrictFaultsToSystemModel } from '#engine/simulator/faults/random-faults.ts'
-import { hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import { sortInterventionsByTime, resolveInitialConfig } from '#engine/simulator/plan.ts'
 import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import { scenarioWithSetting } from '#engine/simulator/scenario/setting-change.ts'
@@ -71,7 +71,7 @@ export function* generateRounds(
   if (!underTest) return yield* roundsUntil(Infinity, () => own)
 
   const sameAlgorithm = libraryRuns.filter((scenario) =>
-    hasSameJsonText(getAlgorithmSelectorKnobs(protocol, scenario), getAlgorithmSelectorKnobs(protocol, original)),
+    isSameJsonValue(getAlgorithmSelectorKnobs(protocol, scenario), getAlgorithmSelectorKnobs(protocol, original)),
   )
   const libraryConfigs = sameAlgorithm.map((scenario): BaseConfig => ({
     origin: { is: 'library', title: scenario.title },

@@ -1,6 +1,6 @@
 import { interventionStartsFault } from '#engine/checkers/learner-edits.ts'
 import type { Verdict } from '#engine/checkers/verdict.ts'
-import { hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import type { Protocol } from '#engine/simulator/protocol.ts'
 import { createRunPlan } from '#engine/simulator/plan.ts'
 import { withAutomaticDelivery } from '#engine/simulator/network/scheduler-moves.ts'
@@ -160,7 +160,7 @@ class ViolationSearch {
     this.runs++
 
     const violations = runner.findViolations(scenario, checks) ?? []
-    const isOwnConfig = origin.is === 'own' && hasSameJsonText(scenario.rulesOff, input.original.rulesOff)
+    const isOwnConfig = origin.is === 'own' && isSameJsonValue(scenario.rulesOff, input.original.rulesOff)
     if (isOwnConfig) options.onOwnViolations?.(scenario, violations)
 
     const violation = findCausedViolation(runner, scenario, violations, input, ruledOut)
@@ -324,7 +324,7 @@ export function countFailingSeeds(runner: TrialRunner, scenario: Scenario, check
 
 function hasTestedSetting({ rulesOff = [], knobs = {} }: Scenario, { current }: SettingUnderTest): boolean {
   const { rule, knob = '', value } = current
-  return rule === undefined ? hasSameJsonText(knobs[knob], value) : rulesOff.includes(rule)
+  return rule === undefined ? isSameJsonValue(knobs[knob], value) : rulesOff.includes(rule)
 }
 
 /** Counts the faults, operator commands, membership changes and setting changes in a scenario. */

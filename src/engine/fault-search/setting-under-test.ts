@@ -1,6 +1,6 @@
 import { isEndlessRun } from '#engine/simulator/run/extension.ts'
 import { omit } from '#engine/lib/omit.ts'
-import { hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import type { Config } from '#engine/simulator/protocol.ts'
 import type { RunPlan } from '#engine/simulator/plan.ts'
 import type { Scenario } from '#engine/simulator/scenario/schema.ts'
@@ -32,7 +32,7 @@ export function findChangedSetting(
   const knob = protocol.knobs[name]
   const value = config[name]
   const before = authored.knobs?.[name] ?? knob?.default
-  return knob && !hasSameJsonText(value, before) ? createKnobUnderTest(name, value, before) : undefined
+  return knob && !isSameJsonValue(value, before) ? createKnobUnderTest(name, value, before) : undefined
 }
 
 /** A search covers this much of a sandbox, and this much after its last fault or request, in seconds of playback. */
@@ -57,7 +57,7 @@ function getStartOfSandbox({ scenario, pace }: RunPlan): Scenario {
 export function withFixedSettings(plan: RunPlan, { rules, ...values }: Config): Scenario {
   const { protocol } = plan
   const scenario = isEndlessRun(plan) ? getStartOfSandbox(plan) : plan.scenario
-  const isNonDefault = ([name, value]: [string, unknown]) => !hasSameJsonText(value, protocol.knobs[name]?.default)
+  const isNonDefault = ([name, value]: [string, unknown]) => !isSameJsonValue(value, protocol.knobs[name]?.default)
   return {
     ...scenario,
     knobs: Object.fromEntries(Object.entries(values).filter(isNonDefault)),

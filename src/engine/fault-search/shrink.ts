@@ -1,5 +1,5 @@
 import { interventionStartsFault, getInterventionTarget } from '#engine/checkers/learner-edits.ts'
-import { hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import { toNodeSpecs } from '#engine/simulator/scenario/node-names.ts'
 import { microsToMs, type Protocol } from '#engine/simulator/protocol.ts'
 import { getInterventionTraits, type Intervention } from '#engine/simulator/faults/interventions.ts'
@@ -167,7 +167,7 @@ function restoreSettings(scenario: Scenario, { protocol, original, reproduces }:
   return changes.reduce((best, change) => {
     const changed = change(best)
     const isSimpler =
-      !hasSameJsonText(runSettings(changed), runSettings(best)) && (hasRandomLoss(best) || !hasRandomLoss(changed))
+      !isSameJsonValue(runSettings(changed), runSettings(best)) && (hasRandomLoss(best) || !hasRandomLoss(changed))
     return isSimpler && reproduces(changed) ? changed : best
   }, scenario)
 }
@@ -197,7 +197,7 @@ function simplifyFaults(scenario: Scenario, context: ShrinkContext): Scenario {
     const isSameFault = (other: Intervention) =>
       other.do === entry.do && getInterventionTarget(other) === getInterventionTarget(entry)
     const script = best.script.map((other) => (isSameFault(other) ? toBasicFault(other) : other))
-    if (!hasSameJsonText(script, best.script)) best = firstReproducing(best, [{ ...best, script }], context.reproduces)
+    if (!isSameJsonValue(script, best.script)) best = firstReproducing(best, [{ ...best, script }], context.reproduces)
   }
   return createListPass('script', shrinkEach(getSimplerForms))(best, context)
 }

@@ -7,7 +7,7 @@ import {
 import { ignoreScenarioError } from '#engine/simulator/scenario/errors.ts'
 import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import { scenarioWithSetting, type SettingChange } from '#engine/simulator/scenario/setting-change.ts'
-import { hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import { omit, pick } from '#engine/lib/omit.ts'
 import { ddmin } from './ddmin.ts'
 import { sampleProgress } from './progress-sample.ts'
@@ -81,7 +81,7 @@ const listRulesToTurnOn = ({ plan }: ProgressTrial): readonly SettingChange[] =>
 function listDefaultsToRestore({ plan }: ProgressTrial): readonly SettingChange[] {
   const selectors = getAlgorithmKnobNames(plan.protocol)
   return getApplicableKnobs(plan)
-    .filter(([name, knob]) => !selectors.includes(name) && !hasSameJsonText(plan.config[name], knob.default))
+    .filter(([name, knob]) => !selectors.includes(name) && !isSameJsonValue(plan.config[name], knob.default))
     .map(([name, knob]) => ({ do: 'set', knob: name, value: knob.default }))
 }
 

@@ -1,6 +1,6 @@
 import { offers } from '#engine/simulator/capabilities.ts'
 import { countLearnerEdits } from '#engine/checkers/learner-edits.ts'
-import { hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import { msToMicros, microsToMs, type Micros, type Protocol } from '#engine/simulator/protocol.ts'
 import { createRunPlan, type RunPlan } from '#engine/simulator/plan.ts'
 import type { Scenario, ScenarioVariant } from '#engine/simulator/scenario/schema.ts'
@@ -175,7 +175,7 @@ function describeCause({ scenario, protocol }: RunPlan, { underTest }: FaultSear
 
 /** Lists how a counterexample's setup differs from the user's run. */
 export function listSetupDifferences(plan: RunPlan, userPlan: RunPlan): readonly string[] {
-  const differs = (part: (side: RunPlan) => unknown) => !hasSameJsonText(part(plan), part(userPlan))
+  const differs = (part: (side: RunPlan) => unknown) => !isSameJsonValue(part(plan), part(userPlan))
   const servers = ({ nodes }: RunPlan) => nodes.filter(({ client }) => !client)
   const countServers = (side: RunPlan) => servers(side).length
   const serverCount = countServers(plan)

@@ -1,3 +1,4 @@
+import { canonicalJson } from '#engine/lib/json-equality.ts'
 import { memoizeWeak } from '#engine/lib/memoize.ts'
 import type { Timeline } from '#engine/simulator/timeline.ts'
 import type { TraceEvent } from '#engine/simulator/trace.ts'
@@ -7,7 +8,7 @@ const getPrefixCache = memoizeWeak((_a: Timeline) => new WeakMap<Timeline, numbe
 
 /** Serializes an event for comparison. A script event holds only an index, so its intervention is added. */
 const serializeEvent = (event: TraceEvent | undefined, { plan }: Timeline): string =>
-  JSON.stringify(event?.kind === 'script' ? [event, plan.script[event.line]] : event)
+  event?.kind === 'script' ? canonicalJson([event, plan.script[event.line]]) : JSON.stringify(event)
 
 function countSharedEvents(a: Timeline, b: Timeline): number {
   const cache = getPrefixCache(a)

@@ -1,7 +1,7 @@
 import type { Intervention } from '#engine/simulator/faults/interventions.ts'
 import type { RunPlan } from '#engine/simulator/plan.ts'
 import { isEndlessRun } from '#engine/simulator/run/extension.ts'
-import { hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import { isCancelled } from '#engine/simulator/scenario/workload.ts'
 
 /**
@@ -11,7 +11,7 @@ import { isCancelled } from '#engine/simulator/scenario/workload.ts'
 export function endOpening(entries: readonly Intervention[], plan: RunPlan): readonly Intervention[] {
   const { scenario, authored, workload, script } = plan
   const first = entries.find((entry) => entry.do === 'op')
-  if (!first || !isEndlessRun(plan) || !hasSameJsonText(scenario.workload, authored.workload)) return entries
+  if (!first || !isEndlessRun(plan) || !isSameJsonValue(scenario.workload, authored.workload)) return entries
 
   const marked = { ...first, endsOpening: true }
   const cancelsAny = workload.some((spec) => isCancelled(spec, [marked]) && !isCancelled(spec, script))

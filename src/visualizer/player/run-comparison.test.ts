@@ -33,6 +33,15 @@ describe('findFirstDifferingEvent', () => {
     expect(countStepsBeforeDivergence(first.run().timeline, second.run().timeline)).toBe(first.getState().moment.step)
   })
 
+  test('ignores the order of the fields of a script’s entry', () => {
+    const first = createTestPlayer({ script: [{ atMs: 200, do: 'pause', node: 'n2' }] })
+    const second = createTestPlayer()
+    second.editScript([{ node: 'n2', do: 'pause', atMs: 200 }])
+    first.seekToEnd()
+    second.seekToEnd()
+    expect(findFirstDifferingEvent(first.run().timeline, second.run().timeline)).toBeUndefined()
+  })
+
   test('finds the first differing event of two independent runs', () => {
     const script = [{ atMs: 200, do: 'pause', node: 'n2' }] as const
     const first = createTestPlayer()

@@ -1,7 +1,6 @@
 import type { Intervention } from '#engine/simulator/faults/interventions.ts'
 import type { RunListEntry } from './run-list.ts'
-import { memoizeWeak } from '#engine/lib/memoize.ts'
-import { canonicalJson } from '#engine/lib/json-equality.ts'
+import { getEntryKey } from '#engine/simulator/scenario/user-edits.ts'
 
 /** Where a script entry of a sandbox comes from, if the user did not put it there in this tab. */
 type Origin =
@@ -12,7 +11,7 @@ type Origin =
   /** A fault that was moved to the start of an algorithm that runs only once. */
   | 'moved'
 
-/** A traffic log as plain data. An entry is named by `toKey`. */
+/** A traffic log as plain data. An entry is named by `getEntryKey`. */
 export interface TrafficRecord {
   /** The origin of each entry, and the fault or repair that an added request follows. */
   origins: Record<string, { readonly origin: Origin; readonly action?: string | undefined }>
@@ -22,9 +21,6 @@ export interface TrafficRecord {
 
 /** The way in which the Drop tool has got a message to drop. `script` has the request that it has added. */
 type DropPreparation = { readonly is: 'rewind' } | { readonly is: 'request'; readonly script: readonly Intervention[] }
-
-/** A link does not keep the order of an entry's fields. */
-const toKey = memoizeWeak((entry: Intervention): string => canonicalJson(entry))
 
 const listRequests = (script: readonly Intervention[]) => script.filter((entry) => entry.do === 'op')
 
@@ -44,22 +40,23 @@ export class TrafficLog {
 
   /** `action` is the fault or repair whose effect added requests show. */
   add(entries: readonly Intervention[], origin: Origin, action?: Intervention): void {
-    for (const entry of entries) this.record.origins[toKey(entry)] = { origin, action: action && toKey(action) }
+    for (const entry of entries)
+      this.record.origins[getEntryKey(entry)] = { origin, action: action && getEntryKey(action) }
   }
 
   /** Treats entries as the user's own, such as a script that has replaced the user's. */
   adopt(script: readonly Intervention[]): void {
-    for (const entry of script) delete this.record.origins[toKey(entry)]
+    for (const entry of script) delete this.record.origins[getEntryKey(entry)]
     this.record.count = undefined
   }
 
   getOrigin(entry: Intervention): Origin | undefined {
-    return this.record.origins[toKey(entry)]?.origin
+    return this.record.origins[getEntryKey(entry)]?.origin
   }
 
   /** Returns true if `request` was added to show the effect of `action`. */
   follows(request: Intervention, action: Intervention): boolean {
-    return this.record.origins[toKey(request)]?.action === toKey(action)
+    return this.record.origins[getEntryKey(request)]?.action === getEntryKey(action)
   }
 
   /** Returns the number of requests so far. A run from a link continues after the requests in its script. */

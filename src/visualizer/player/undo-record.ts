@@ -4,7 +4,7 @@ import type { RunPlan } from '#engine/simulator/plan.ts'
 import { isEndlessRun } from '#engine/simulator/run/extension.ts'
 import { ignoreScenarioError } from '#engine/simulator/scenario/errors.ts'
 import type { Scenario } from '#engine/simulator/scenario/schema.ts'
-import { hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import type { RunMoment } from '#engine/simulator/timeline.ts'
 import type { Run } from '#engine/run/run.ts'
 import { isSameList } from '#engine/lib/lists.ts'
@@ -39,8 +39,8 @@ export function toUndoRecords(session: PlayerSession): readonly UndoRecord[] {
 function toRecord(older: UndoEntry, newer: RunPlan): UndoRecord | undefined {
   const { run, frontier } = getShownRunEntry(older)
   const { plan } = run
-  const isOfSameOriginal = plan.protocol === newer.protocol && hasSameJsonText(plan.authored, newer.authored)
-  const hasSameSetup = hasSameJsonText(getSetup(plan), getSetup(newer))
+  const isOfSameOriginal = plan.protocol === newer.protocol && isSameJsonValue(plan.authored, newer.authored)
+  const hasSameSetup = isSameJsonValue(getSetup(plan), getSetup(newer))
   if (!isOfSameOriginal || (hasSameSetup && isSameList(plan.script, newer.script))) return undefined
 
   const indexes = new Map(newer.script.map((entry, index) => [entry, index]))

@@ -1,6 +1,6 @@
 import { getScenarioPath } from '#protocols/catalog/scenario-registry.ts'
 import { isEndlessRun } from '#engine/simulator/run/extension.ts'
-import { hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import { ShareLinkError } from '#visualizer/share/link/error.ts'
 import { getLectureUrlHash } from '#teach/ui/lecture/lecture-url.ts'
 import { getLecturePosition, useLecturePosition } from '#visualizer/player/ui/state/lecture-position.ts'
@@ -44,7 +44,7 @@ function isAsOpened({ player, pristine }: Workspace): boolean {
   if (!pristine || beside) return false
   const { plan } = player.run()
   if (!isEndlessRun(plan)) return player.run() === pristine.run && at === pristine.at
-  const isSameRun = hasSameJsonText(plan.script, pristine.run.plan.script) && plan.config === pristine.run.plan.config
+  const isSameRun = isSameJsonValue(plan.script, pristine.run.plan.script) && plan.config === pristine.run.plan.config
   return isSameRun && (status === 'playing' || at === pristine.at)
 }
 

@@ -4,6 +4,7 @@ import { replaceDisplayNamesWithIds } from './node-names.ts'
 import { invalidValueError, isRecord, formatPropertyPath, ScenarioError, formatValueForError } from './errors.ts'
 import { interventionSchema, type Intervention } from '../faults/interventions.ts'
 import { scenarioSchema, type Scenario, type PausePoint } from './schema.ts'
+import { canonicalJson } from '#engine/lib/json-equality.ts'
 import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import { omit } from '#engine/lib/omit.ts'
 import { withoutNarration } from './fields.ts'
@@ -113,8 +114,8 @@ export const withoutCaptions = (scenario: Scenario): Scenario => omit(scenario, 
 
 /** Returns a function that tests whether a pause point has the same content as one of `stops`. */
 export function createPausePointMatcher(stops: readonly PausePoint[] = []): (stop: PausePoint) => boolean {
-  const known = new Set(stops.map((stop) => JSON.stringify(stop)))
-  return (stop) => known.has(JSON.stringify(stop))
+  const known = new Set(stops.map(canonicalJson))
+  return (stop) => known.has(canonicalJson(stop))
 }
 
 export const withoutPausePoints = (scenario: Scenario): Scenario => omit(scenario, 'stops')

@@ -2,6 +2,7 @@ import { msToMicros, type Micros, type NodeId } from '../protocol.ts'
 import type { Intervention, InterventionOf } from '../faults/interventions.ts'
 import { applyFaultJitter } from '../faults/jitter.ts'
 import type { RunPlan } from '../plan.ts'
+import { canonicalJson, isSameJsonValue } from '#engine/lib/json-equality.ts'
 import { groupBy } from '#engine/lib/lists.ts'
 import { memoizeWeak } from '#engine/lib/memoize.ts'
 import type { RunSpec } from './schema.ts'
@@ -22,17 +23,17 @@ export const getEditInterventions = ({
   grouped = [],
 }: Pick<UserScriptEdit, 'intervention' | 'grouped'>): readonly Intervention[] => [intervention, ...grouped]
 
-/** Compares plain data by its JSON text, so key order matters. */
-export const hasSameJsonText = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a) === JSON.stringify(b)
+/** A link does not keep the order of an entry's fields, so the key ignores it. */
+export const getEntryKey = memoizeWeak((entry: Intervention): string => canonicalJson(entry))
 
 /** Returns the interventions of `script` that are not in `other` (a multiset difference). */
 export function subtractInterventions(
   script: readonly Intervention[],
   other: readonly Intervention[],
 ): readonly Intervention[] {
-  const unmatched = [...other]
+  const unmatched = other.map((entry) => getEntryKey(entry))
   return script.filter((intervention) => {
-    const index = unmatched.findIndex((candidate) => hasSameJsonText(candidate, intervention))
+    const index = unmatched.indexOf(getEntryKey(intervention))
     if (index >= 0) unmatched.splice(index, 1)
     return index < 0
   })
@@ -93,7 +94,7 @@ function joinSimultaneous(edits: readonly UserScriptEdit[]): readonly UserScript
   })
 }
 
-const differsOnlyInTime = (a: Intervention, b: Intervention): boolean => hasSameJsonText({ ...a, atMs: b.atMs }, b)
+const differsOnlyInTime = (a: Intervention, b: Intervention): boolean => isSameJsonValue({ ...a, atMs: b.atMs }, b)
 
 /** Returns the time from which an edit has moved authored interventions. Undefined if it has changed anything else. */
 export function getTimeBeforeMove({ intervention, replaced: [old] = [] }: UserScriptEdit): Micros | undefined {
@@ -109,7 +110,7 @@ const BLANK_VALUES = { sides: 0, reaching: 0, offsetMs: 0, driftPpm: 0, delayMs:
 
 const withoutValues = (entry: Intervention) => Object.assign({ ...BLANK_VALUES }, entry, BLANK_VALUES, { atMs: 0 })
 
-const hasSameTarget = (a: Intervention, b: Intervention): boolean => hasSameJsonText(withoutValues(a), withoutValues(b))
+const hasSameTarget = (a: Intervention, b: Intervention): boolean => isSameJsonValue(withoutValues(a), withoutValues(b))
 
 /** Returns true if `entry` gives `old` other values. A dragged crash may also become, or stop being, one while sending. */
 const isAlteredTo = (old: Intervention, entry: Intervention): boolean =>
@@ -172,11 +173,11 @@ export function findLastEdit(plan: RunPlan, at: Micros, placedAt?: Micros): User
 const EMPTY_SETTINGS: Partial<RunSpec> = { knobs: {}, rulesOff: [] }
 
 const hasSameSetup = (a: RunSpec, b: RunSpec): boolean =>
-  setupFields.every((field) => hasSameJsonText(a[field] ?? EMPTY_SETTINGS[field], b[field] ?? EMPTY_SETTINGS[field]))
+  setupFields.every((field) => isSameJsonValue(a[field] ?? EMPTY_SETTINGS[field], b[field] ?? EMPTY_SETTINGS[field]))
 
 /** Returns true if two scenarios produce the same events, ignoring their text and end time. */
 export const scenariosProduceSameRun = (a: RunSpec, b: RunSpec): boolean =>
-  hasSameSetup(a, b) && hasSameJsonText(a.script, b.script)
+  hasSameSetup(a, b) && isSameJsonValue(a.script, b.script)
 
 const hasAuthoredSettings = memoizeWeak(({ scenario, authored }: RunPlan) => hasSameSetup(scenario, authored))
 

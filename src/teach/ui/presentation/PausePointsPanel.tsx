@@ -22,7 +22,7 @@ import { createRewoundCopy } from '#visualizer/player/ui/state/shared-workspace.
 import { presentFromStart } from '#teach/ui/lecture/playback/slide-sync.ts'
 import { openSpeakerWindow } from './shortcuts.ts'
 import { withoutSpeakerNotes } from '#visualizer/share/link/speaker-notes.ts'
-import { hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import { createWorkspaceLink } from '#visualizer/share/ui/link/workspace-link.ts'
 import { showOpenError } from '#visualizer/share/ui/link/link-checks.ts'
 import { copyToClipboard } from '#visualizer/base/ui/browser/clipboard.ts'
@@ -96,7 +96,7 @@ function ShareDemo() {
   // oxlint-disable-next-line react-hooks/exhaustive-deps -- the rewound workspace also depends on the run
   const rewound = useMemo(() => createRewoundCopy(workspace), [workspace, run])
   const result = useShareLink(rewound)
-  const hasNotes = !hasSameJsonText(run.plan.scenario, withoutSpeakerNotes(run.plan.scenario))
+  const hasNotes = !isSameJsonValue(run.plan.scenario, withoutSpeakerNotes(run.plan.scenario))
 
   return (
     <TitledSection title="Share and present">

@@ -2,7 +2,7 @@
 import { findDivergedWrites } from '#engine/checkers/durability/write-durability.ts'
 import { createOpKindLookup } from '#engine/checkers/operation-predicates.ts'
 import { msToMicros, type NodeId, type NodeState, type Value } from '#engine/simulator/protocol.ts'
-import { hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import type { OperationRecord } from '#engine/simulator/world.ts'
 import { durabilityLabels, getDurabilityStatus } from '#engine/lib/durability-status.ts'
 import { capitalize, plural } from '#engine/lib/format-text.ts'
@@ -120,13 +120,13 @@ export function describeLeaders(state: VisibleState, other: VisibleState): Outco
   const { plan } = state.run
   const leaders = getLeaders(state)
   const others = getLeaders(other)
-  if (plan.protocol.leaderTitle === null || hasSameJsonText(leaders, others)) return undefined
+  if (plan.protocol.leaderTitle === null || isSameJsonValue(leaders, others)) return undefined
 
   const [before, otherBefore] = [state, other].map(({ run, moment }) => {
     const at = Math.max(0, moment.at - msToMicros(run.plan.pace * MIN_LEADER_DIFF_SECONDS))
     return getLeaders({ run, world: run.timeline.worldAt(run.timeline.momentAt(at)) })
   })
-  if (!isOver(state) && hasSameJsonText(before, otherBefore)) return undefined
+  if (!isOver(state) && isSameJsonValue(before, otherBefore)) return undefined
 
   const title = plan.protocol.leaderTitle || plural(leaders.length || 1, 'the leader', 'leaders')
   if (leaders.length === 0) return toOutcome(`no node is ${title}`)
@@ -149,7 +149,7 @@ export function describeResponse(state: VisibleState, other: VisibleState): Outc
   const othersById = new Map(other.world.operations.map((record) => [record.op.id, record]))
   const record = state.world.operations.find((own) => {
     const counterpart = othersById.get(own.op.id)
-    return counterpart && !hasSameJsonText(getResponse(own), getResponse(counterpart))
+    return counterpart && !isSameJsonValue(getResponse(own), getResponse(counterpart))
   })
   if (!record) return undefined
 
@@ -193,7 +193,7 @@ export function describeStoredData(state: VisibleState, other: VisibleState): Ou
   for (const { node, counterpart, name } of pairServers(state, other)) {
     const own = getValuesByKey(state, node)
     const others = getValuesByKey(other, counterpart)
-    const key = [...own.keys(), ...others.keys()].toSorted().find((id) => !hasSameJsonText(own.get(id), others.get(id)))
+    const key = [...own.keys(), ...others.keys()].toSorted().find((id) => !isSameJsonValue(own.get(id), others.get(id)))
     if (key === undefined) continue
 
     const values = own.get(key) ?? []

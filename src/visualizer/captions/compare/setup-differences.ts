@@ -1,4 +1,5 @@
-import { subtractInterventions, hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import { subtractInterventions } from '#engine/simulator/scenario/user-edits.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import { msToMicros } from '#engine/simulator/protocol.ts'
 import type { RunPlan } from '#engine/simulator/plan.ts'
 import type { RunListEntry } from '#visualizer/player/run-list.ts'
@@ -88,7 +89,7 @@ function describeMove(plan: RunPlan, before: RunPlan): string | undefined {
   const added = getEarliest(subtractInterventions(plan.script, before.script))
   const removed = getEarliest(subtractInterventions(before.script, plan.script))
   const [first] = added
-  const isMoved = added.every((entry) => removed.some((old) => hasSameJsonText({ ...old, atMs: entry.atMs }, entry)))
+  const isMoved = added.every((entry) => removed.some((old) => isSameJsonValue({ ...old, atMs: entry.atMs }, entry)))
   if (!first || !isMoved) return undefined
   return `${describeInterventionGroup(added, plan)}, moved to ${formatTime(msToMicros(first.atMs), plan)}`
 }

@@ -2,7 +2,8 @@ import type { Intervention } from '#engine/simulator/faults/interventions.ts'
 import { usesManualDelivery } from '#engine/simulator/network/scheduler-moves.ts'
 import { microsToMs, msToMicros, type Micros } from '#engine/simulator/protocol.ts'
 import { isEndlessRun } from '#engine/simulator/run/extension.ts'
-import { getAddedInterventions, hasSameJsonText, isUneditedRun } from '#engine/simulator/scenario/user-edits.ts'
+import { getAddedInterventions, isUneditedRun } from '#engine/simulator/scenario/user-edits.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import { getUnansweredQuestions } from '#visualizer/player/pause-points.ts'
 import type { Player } from '#visualizer/player/player.ts'
 import { getShownRunEntry } from '#visualizer/player/run-list.ts'
@@ -88,7 +89,7 @@ export class FaultMove {
 
   private showAttempt({ place, run, entries, requests }: Attempt): Checkpoint {
     const { fault, start } = this
-    if (hasSameJsonText(entries, fault.entries)) return start
+    if (isSameJsonValue(entries, fault.entries)) return start
 
     // A scenario keeps its own run beside the user's.
     const own = getAddedInterventions(this.run.plan)

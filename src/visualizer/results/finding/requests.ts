@@ -1,6 +1,7 @@
 import type { Message, Micros } from '#engine/simulator/protocol.ts'
 import type { Finding, UndeliveredMessage } from '#engine/simulator/protocol/results.ts'
-import { getAddedInterventions, hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import { getAddedInterventions } from '#engine/simulator/scenario/user-edits.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import { wasResponseAwaited, type OperationRecord } from '#engine/simulator/world.ts'
 import { groupBy, uniqueBy } from '#engine/lib/lists.ts'
 import { memoizeWeak } from '#engine/lib/memoize.ts'
@@ -99,7 +100,7 @@ function hasChanged(request: OperationRecord, { baseline, second }: Comparison):
   if (!hasResponse(expected)) return hasResponse(request)
 
   const isShifted = findShift(request, expected, second) !== undefined
-  return request.outcome !== expected.outcome || !hasSameJsonText(request.value, expected.value) || isShifted
+  return request.outcome !== expected.outcome || !isSameJsonValue(request.value, expected.value) || isShifted
 }
 
 /** After a repair, a request that was lost earlier does not show that the system is still blocked. */
@@ -161,7 +162,7 @@ function compareResponses(
   // A protocol may dismiss the other value. The request is then still late.
   const differences: Difference[] = []
   const isOk = request.outcome === 'ok'
-  if (isOk && !request.op.txn && !hasSameJsonText(request.value, usual.value))
+  if (isOk && !request.op.txn && !isSameJsonValue(request.value, usual.value))
     differences.push({ kind: 'different-result', what: { is: 'otherValue', request, usual: usual.value } })
 
   const by = findShift(request, usual, second)

@@ -2,7 +2,7 @@ import type { Verdict } from '#engine/checkers/verdict.ts'
 import { msToMicros, type Micros } from '#engine/simulator/protocol.ts'
 import type { ResultKind } from '#engine/simulator/protocol/results.ts'
 import { getRoleChanges, type RoleChange } from '#engine/simulator/run/role-history.ts'
-import { hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import { DURABILITY_CHECK } from '#engine/lib/durability-status.ts'
 import type { Run } from '#engine/run/run.ts'
 import { verdictsAt } from '#engine/run/verdicts.ts'
@@ -114,7 +114,7 @@ function checkRequestWithoutEdit(
       return (getUsual()?.returnedAt ?? Infinity) < (call?.returnedAt ?? 0) ? undefined : 'The request is not later'
     case 'different-result': {
       const usual = getUsual()
-      const isSame = hasSameJsonText([call?.outcome, call?.value], [usual?.outcome, usual?.value])
+      const isSame = isSameJsonValue([call?.outcome, call?.value], [usual?.outcome, usual?.value])
       return isSame ? 'The response is the same without the edit' : undefined
     }
     default:
@@ -195,7 +195,7 @@ function hasSameViolators({ check, since }: Result, { run, runWithout }: Evidenc
     const verdict = getViolations(side, since).find((other) => other.check === check)
     return verdict?.again?.nodes ?? verdict?.evidence.nodes
   })
-  return hasSameJsonText(nodes, usual)
+  return isSameJsonValue(nodes, usual)
 }
 
 /** At a scenario's end, exactly one of the two runs has the harm that the edit prevents or causes, or else both do. */

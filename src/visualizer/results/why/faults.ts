@@ -1,3 +1,4 @@
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import type { InterventionKind } from '#engine/simulator/faults/interventions.ts'
 import { isSchedulerMove } from '#engine/simulator/network/scheduler-moves.ts'
 import type { NodeId } from '#engine/simulator/protocol.ts'
@@ -42,7 +43,7 @@ const hasExactBlame = ({ kind, faults }: Result): boolean => UNSAFE_KINDS.has(ki
 
 /** A result from a worker has copies of the script's entries. */
 const isBlamed = (action: TraceEvent, { faults }: Result, history: History): boolean =>
-  faults.some((fault) => JSON.stringify(fault) === JSON.stringify(getEntry(action, history)))
+  faults.some((fault) => isSameJsonValue(fault, getEntry(action, history)))
 
 const isAction = (event: TraceEvent, history: History, ...kinds: InterventionKind[]): boolean =>
   kinds.some((kind) => kind === getEntry(event, history)?.do)

@@ -1,7 +1,8 @@
 import { isEndlessRun } from '#engine/simulator/run/extension.ts'
 import { msToMicros, type Micros } from '#engine/simulator/protocol.ts'
 import { usesManualDelivery } from '#engine/simulator/network/scheduler-moves.ts'
-import { getUserEditsUpTo, hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import { getUserEditsUpTo } from '#engine/simulator/scenario/user-edits.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import type { RunMoment } from '#engine/simulator/timeline.ts'
 import type { Player } from '#visualizer/player/player.ts'
 import { getUnansweredQuestions } from '#visualizer/player/pause-points.ts'
@@ -68,7 +69,7 @@ export function watchEditDiff(player: Player, onDiff: (watched: WatchedDiff) => 
 
     await new Promise((resolve) => (timer = setTimeout(resolve, THROTTLE_MS)))
     isUpdating = false
-    if (player.run() !== run || !hasSameJsonText(getQuery(), query)) void update()
+    if (player.run() !== run || !isSameJsonValue(getQuery(), query)) void update()
   }
 
   const unsubscribers = [player.subscribe(() => void update()), player.onFrame(() => void update())]

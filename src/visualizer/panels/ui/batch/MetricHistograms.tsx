@@ -1,4 +1,5 @@
 import { useMemo } from 'react'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import { buildHistogramBins } from '#engine/batch/histogram.ts'
 import type { BatchChecksAndMetrics } from '#engine/batch/run-outcome.ts'
@@ -130,4 +131,4 @@ const getPublishedMean = ({ expect }: BatchSeries, id: string): number | undefin
     ?.published?.value
 
 const isSameExceptSeed = (run: Scenario, scenario: Scenario): boolean =>
-  JSON.stringify({ ...run, seed: 0 }) === JSON.stringify({ ...scenario, seed: 0 })
+  isSameJsonValue({ ...run, seed: 0 }, { ...scenario, seed: 0 })

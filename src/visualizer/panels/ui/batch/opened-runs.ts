@@ -1,3 +1,4 @@
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import { seekToViolationEvidence } from '#visualizer/player/ui/state/actions/inspector.ts'
 import { getViolatedProperties } from '#visualizer/captions/verdict-summary.ts'
@@ -44,8 +45,7 @@ export const isStageCovered = (): boolean =>
 
 function showRun({ player }: Workspace, { scenario, difference }: BatchSeries, seed: number) {
   const run = player.run().derive({ ...scenario, seed }, scenario)
-  const json = JSON.stringify(run.plan.scenario)
-  const index = player.getState().runs.findIndex((entry) => JSON.stringify(entry.run.plan.scenario) === json)
+  const index = player.getState().runs.findIndex((entry) => isSameJsonValue(entry.run.plan.scenario, run.plan.scenario))
   if (index < 0) player.addRun(run, { title: difference ? `${difference}, seed ${seed}` : `seed ${seed}` })
   else {
     if (player.getState().runs[index]?.isHidden) player.restore(index)

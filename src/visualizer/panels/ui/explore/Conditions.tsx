@@ -1,7 +1,7 @@
 import { offers } from '#engine/simulator/capabilities.ts'
 import type { RunPlan } from '#engine/simulator/plan.ts'
 import { getApplicableRules } from '#engine/simulator/protocol/applicable-settings.ts'
-import { hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import { joinWithAnd, plural } from '#engine/lib/format-text.ts'
 import { UNBOUNDED_TIMEOUTS } from '#engine/explore/report/assumptions.ts'
 import type { GuaranteeReport } from '#engine/explore/report/guarantee-report.ts'
@@ -33,14 +33,14 @@ function useDifferences(plan: RunPlan) {
     const differences = [
       faults > 0 && `The ${plural(faults, 'fault of your run is', `${faults} faults of your run are`)} left out.`,
       servers === countServers(plan)
-        ? !hasSameJsonText(listServers(plan), listServers(shown)) && 'The servers on screen are set up differently.'
+        ? !isSameJsonValue(listServers(plan), listServers(shown)) && 'The servers on screen are set up differently.'
         : `This case is ${size} than the run on screen, which has ${formatSize(servers)}.`,
       describeLinks(plan.scenario.network) !== describeLinks(shown.scenario.network) &&
         'The links on screen are set up differently.',
       ...describeOtherKnobs(plan, { ...shown, config }),
     ]
     return {
-      hasOtherRules: !hasSameJsonText(config.rules, plan.config.rules),
+      hasOtherRules: !isSameJsonValue(config.rules, plan.config.rules),
       differences: differences.filter(Boolean).join(' '),
     }
   })

@@ -1,6 +1,6 @@
 import { microsToMs } from '#engine/simulator/protocol.ts'
 import type { Scenario } from '#engine/simulator/scenario/schema.ts'
-import { hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import type { Player } from '#visualizer/player/player.ts'
 import { Button } from '#visualizer/base/ui/components/Button.tsx'
 import { usePlayer, usePlayerSelector } from '#visualizer/player/ui/state/usePlayer.ts'
@@ -54,7 +54,7 @@ function isShown({ scenario, fromMs }: Moment, player: Player): boolean {
     ),
   ]
   const { plan } = player.run()
-  return microsToMs(player.getState().at) === fromMs && hasSameJsonText(getPast(scenario), getPast(plan.scenario))
+  return microsToMs(player.getState().at) === fromMs && isSameJsonValue(getPast(scenario), getPast(plan.scenario))
 }
 
 function MomentNotice({ question }: { question: Question }) {

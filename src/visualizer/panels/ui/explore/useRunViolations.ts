@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import { omit } from '#engine/lib/omit.ts'
 import { toRunViolations, type Counterexample } from '#engine/explore/report/guarantee-report.ts'
 import type { Player } from '#visualizer/player/player.ts'
@@ -31,7 +31,7 @@ export function useRunViolations(): readonly Counterexample[] | undefined {
   const whole = useWholeRunViolations(run, isChanged ? shown.length : 0)
 
   const failed = useFailedRuns(({ runs }) => runs)
-  const tests = failed.filter((test) => hasSameJsonText(test.scenario.program, scenario.program))
+  const tests = failed.filter((test) => isSameJsonValue(test.scenario.program, scenario.program))
 
   return (
     whole && [
@@ -46,7 +46,7 @@ export function useRunViolations(): readonly Counterexample[] | undefined {
 function getUserRun(player: Player): Run {
   const shown = player.run()
   const origin = getWitnessOrigin(player)
-  const hasOwnRules = hasSameJsonText(shown.plan.scenario.rulesOff ?? [], origin?.sandbox?.rulesOff ?? [])
+  const hasOwnRules = isSameJsonValue(shown.plan.scenario.rulesOff ?? [], origin?.sandbox?.rulesOff ?? [])
 
   const isOwn = !origin || (hasOwnRules && !isWitnessUnchanged(player))
   return isOwn ? shown : (findOwnRun(player)?.run ?? shown)

@@ -5,7 +5,8 @@ import { createRunPlan } from '#engine/simulator/plan.ts'
 import { microsToMs, msToMicros, type Config } from '#engine/simulator/protocol.ts'
 import { ignoreScenarioError } from '#engine/simulator/scenario/errors.ts'
 import type { Scenario } from '#engine/simulator/scenario/schema.ts'
-import { getAddedInterventions, hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import { getAddedInterventions } from '#engine/simulator/scenario/user-edits.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import type { Player } from '#visualizer/player/player.ts'
 import { usePlayer, usePlayerSelector, usePlayerState } from '#visualizer/player/ui/state/usePlayer.ts'
 import { getScenarioWithCurrentSettings } from '#visualizer/sandbox/ui/controls/current-settings.ts'
@@ -84,7 +85,7 @@ function useQuestion(): void {
 
     const isWitness = question && origin?.sandbox === question.sandbox
     const knownConfigs = [player.run().plan.config, asked.current?.config]
-    if (isWitness && knownConfigs.some((known) => hasSameJsonText(known, config))) return
+    if (isWitness && knownConfigs.some((known) => isSameJsonValue(known, config))) return
 
     asked.current = { settings, config }
     const moment = takeStartMoment(player, question)

@@ -23,7 +23,7 @@ import {
 import { getScenarioRegions } from './edits/node-specs.ts'
 import { selectSetupNode, toNodeSelectOption, useRunSetup, useSelectedSetupNode } from './useRunSetup.ts'
 import { planHasClients } from '#engine/simulator/protocol/applicable-settings.ts'
-import { hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 
 const linkOptions = {
   fifo: { label: 'FIFO links', help: 'Each link delivers messages in the order in which they were sent.' },
@@ -129,7 +129,7 @@ function LinkForm({ from }: { from: RunPlanNode }) {
   if (!to) return null
   const isLinked = hasNetworkLink(scenario, from.id, to.id)
   const overrides = getLinkOverrides(scenario, from.id, to.id)
-  const isAsymmetric = !hasSameJsonText(overrides, getLinkOverrides(scenario, to.id, from.id))
+  const isAsymmetric = !isSameJsonValue(overrides, getLinkOverrides(scenario, to.id, from.id))
   const isOneWay = prefersOneWay || isAsymmetric
   const override = (next: LinkOverrides, onlyOneWay = isOneWay) =>
     change((current) => setLinkOverrides(current, from.id, to.id, next, onlyOneWay))

@@ -3,7 +3,7 @@ import { withDeletedServersListed } from '#engine/simulator/scenario/deleted-ser
 import { toStandaloneScenario } from '#engine/simulator/scenario/parser.ts'
 import type { Protocol } from '#engine/simulator/protocol.ts'
 import type { RunPlan } from '#engine/simulator/plan.ts'
-import { hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import { assertXmlSafeText } from '#engine/simulator/primitives/xml-safe-text.ts'
 import { omit } from '#engine/lib/omit.ts'
@@ -108,7 +108,7 @@ function isOtherAlgorithm({ knobs }: Scenario, protocol: Protocol, before: RunPl
 
 const isSameCluster = (a: RunPlan, b: RunPlan): boolean =>
   a.nodes.length === b.nodes.length &&
-  a.nodes.every(({ id, at }, i) => hasSameJsonText([id, at], [b.nodes[i]?.id, b.nodes[i]?.at]))
+  a.nodes.every(({ id, at }, i) => isSameJsonValue([id, at], [b.nodes[i]?.id, b.nodes[i]?.at]))
 
 /** Opens what `load` returns, with a toast whose Undo button returns to `previous`. Returns the shown workspace. */
 export async function replaceWorkspaceUndoably(

@@ -10,7 +10,6 @@ import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
 import { offers } from '#engine/simulator/capabilities.ts'
 import { toNodeSpecs } from '#engine/simulator/scenario/node-names.ts'
 import type { Scenario } from '#engine/simulator/scenario/schema.ts'
-import { hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
 import { isWorksheetRun } from '#engine/simulator/scenario/worksheet-run.ts'
 import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import { createPlayer, type Player } from '#visualizer/player/player.ts'
@@ -38,7 +37,7 @@ export async function openSandbox(origin: Scenario, scenario = origin): Promise<
   const slug = origin.sandbox ?? ''
   const protocol = await loadProtocolFor(scenario)
   const isPreset = !offers(protocol, 'ownCode') && !isWorksheetRun(origin)
-  if (isPreset && hasSameJsonText(scenario, await loadScenario(slug))) return openSandboxFromUrl(slug)
+  if (isPreset && isSameJsonValue(scenario, await loadScenario(slug))) return openSandboxFromUrl(slug)
 
   const run = createTimeSlicedRun(scenario, protocol)
   const at = getOpeningTime(scenario)

@@ -1,3 +1,4 @@
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import { applyScenarioVariant } from '#engine/simulator/scenario/parser.ts'
 import type { Run } from '#engine/run/run.ts'
 import { createSingleRunWorkspace, getShownRunSource, type Workspace } from '#visualizer/player/ui/state/workspace.ts'
@@ -15,7 +16,7 @@ export function withoutCustomPausePoints(workspace: Workspace): Workspace | unde
   const { scenario } = run.plan
   const { origin, isPreset } = getShownRunSource(workspace)
   const { title, stops = [] } = isPreset ? getAuthoredRun(workspace).plan.scenario : { title: scenario.title }
-  const isUnchanged = JSON.stringify([title, stops]) === JSON.stringify([scenario.title, scenario.stops ?? []])
+  const isUnchanged = isSameJsonValue([title, stops], [scenario.title, scenario.stops ?? []])
   if (isUnchanged) return undefined
   const short = createSingleRunWorkspace(workspace.player.getState().at, workspace, run.annotate({ title, stops }))
   return isPreset ? short : { ...short, origin: { ...origin, stops } }

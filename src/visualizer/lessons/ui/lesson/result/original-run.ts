@@ -1,3 +1,4 @@
+import { canonicalJson } from '#engine/lib/json-equality.ts'
 import { getEditTime, getUserScriptEdits, isUneditedRun } from '#engine/simulator/scenario/user-edits.ts'
 import type { RunListEntry } from '#visualizer/player/run-list.ts'
 import type { Player } from '#visualizer/player/player.ts'
@@ -13,7 +14,7 @@ const isAuthoredEntry = ({ run }: RunListEntry, workspace: Workspace): boolean =
 function getAuthoredKey(entry: RunListEntry, workspace: Workspace): string {
   const { runs } = workspace.player.getState()
   const parent = hasFixApplied(entry.run, workspace) ? runs.find(({ id }) => id === entry.parent) : undefined
-  return parent ? getAuthoredKey(parent, workspace) : JSON.stringify(entry.run.plan.authored)
+  return parent ? getAuthoredKey(parent, workspace) : canonicalJson(entry.run.plan.authored)
 }
 
 interface RunIndexes {

@@ -1,4 +1,4 @@
-import { hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import type { Player } from '#visualizer/player/player.ts'
 import type { UntimedIntervention } from '#visualizer/player/commands/editing.ts'
 import { getDeliveryChoices } from '../manual-delivery-store.ts'
@@ -8,7 +8,7 @@ import { useUiStore } from '../ui-store.ts'
 export function applyManualDeliveries(player: Player, moves: readonly UntimedIntervention[]): void {
   const { showToast, dismissToast } = useUiStore.getState()
   const forbidden = getDeliveryChoices(player).messages.find(
-    ({ advice, move }) => advice?.kind === 'forbidden' && moves.some((other) => hasSameJsonText(other, move)),
+    ({ advice, move }) => advice?.kind === 'forbidden' && moves.some((other) => isSameJsonValue(other, move)),
   )
   if (forbidden?.advice)
     return showToast({ text: `You may not deliver this message now. ${forbidden.advice.why}`, hasExtraInfo: true })
