@@ -81,11 +81,7 @@ export const results: ResultRules<State, Config, NoteName> = {
       case 'different-result':
         return explainOtherValue(statement, context)
       case 'tolerated':
-        return (
-          explainStrandedClient(statement, context) ??
-          explainMessage(statement, context) ??
-          explainSuccess(statement, context)
-        )
+        return explainMessage(statement, context) ?? explainSuccess(statement, context)
       case 'recovered':
         return explainSuccess(statement, context)
       default:
@@ -380,7 +376,7 @@ function explainStrandedClient({ fact, request, at }: Statement, context: Contex
   const { run, names } = context
   const target = run.serversAt(at).find(({ id, up }) => id === getTarget(context) && up === 'down')
   const stranded = run.worldAt(at).nodes.find(({ client, state }) => client && usesOnly(target?.id, state))
-  if (!target || !stranded || request?.outcome !== 'ok' || request.client === stranded.state.id) return undefined
+  if (!target || !stranded || request?.client === stranded.state.id) return undefined
 
   return `${fact}, but ${names(stranded.state.id)} cannot be served: ${getNeeds(context)['request']}, and ${names(target.id)} is down`
 }
@@ -396,6 +392,9 @@ function explainSuccess(statement: Statement, context: Context): string | undefi
 
   const arrivals = getResponsePath(request, context).filter((event) => event.kind === 'deliver')
   if (!arrivals.some(({ message }) => message.type === 'written')) return undefined
+
+  const stranded = explainStrandedClient(statement, context)
+  if (stranded) return stranded
 
   const needs = WRITE_NEEDS[config.rules['wait-for-holders'] || config.mode === 'look-aside' ? config.mode : 'ttl']
   const passesTarget = arrivals.some(({ node }) => node === getTarget(context))
