@@ -66,6 +66,26 @@ async function readPage({ player }: Workspace) {
   return { name: headline?.name, sentence: headline ? text : undefined, rows: JSON.stringify(rows) }
 }
 
+/** Plays the steps to a link's result, and returns their captions. */
+async function watchWalkthrough(received: Workspace): Promise<readonly string[]> {
+  const { player } = received
+  await openCaption(player)
+
+  const walkthrough = playWalkthrough(player)
+  await new Promise<void>((resolve) => {
+    subscribeToOpenRun(player, ['walkthrough'], resolve)
+  })
+  const captions = new Set<string>()
+  while (getOpenRun(player).listedStep) {
+    const choice = getCaptionChoice(received, { tool: null, isByHand: false })
+    captions.add(choice.is === 'step' ? choice.step.step.text : choice.is)
+    player.tick(50)
+  }
+
+  expect(await walkthrough).toBe(true)
+  return [...captions]
+}
+
 describe('an old link to a stale read', () => {
   test('opens on that read, names its setup, and leaves the Setup tab closed', async () => {
     const received = await openLink(STALE_READ)
@@ -79,21 +99,8 @@ describe('an old link to a stale read', () => {
     const received = await openLink(STALE_READ)
     const { player } = received
     const { moment } = player.getState()
-    await openCaption(player)
 
-    const walkthrough = playWalkthrough(player)
-    await new Promise<void>((resolve) => {
-      subscribeToOpenRun(player, ['walkthrough'], resolve)
-    })
-    const captions = new Set<string>()
-    while (getOpenRun(player).listedStep) {
-      const choice = getCaptionChoice(received, { tool: null, isByHand: false })
-      captions.add(choice.is === 'step' ? choice.step.step.text : choice.is)
-      player.tick(50)
-    }
-
-    expect(await walkthrough).toBe(true)
-    expect([...captions]).toMatchInlineSnapshot(`
+    expect(await watchWalkthrough(received)).toMatchInlineSnapshot(`
       [
         "A partition separates S2 from S1, S3, S4 and S5.",
         "S5 received 3 of 5 votes, so it becomes the leader of term 3.",
@@ -105,6 +112,35 @@ describe('an old link to a stale read', () => {
     `)
     expect(player.getState()).toMatchObject({ moment, status: 'paused' })
     expect(readCaption(player).headline?.name).toBe('Stale read')
+  })
+})
+
+describe('a link to a failover plays the decision that completes it', () => {
+  async function watchFailover(slug: string, node: string) {
+    const sent = await openAfterOpening(slug)
+    await act(sent.player, { do: 'crash', node })
+    wait(sent.player, 20)
+
+    const received = await receive(sent)
+    const captions = await watchWalkthrough(received)
+    expect(readCaption(received.player).headline?.name).toBe('Failover')
+    return captions
+  }
+
+  test('in Raft', async () => {
+    expect((await watchFailover('raft', 'n2')).at(-1)).toMatch(/received 3 of 5 votes/)
+  })
+
+  test('in PBFT', async () => {
+    expect(await watchFailover('pbft', 'n1')).toMatchInlineSnapshot(`
+      [
+        "S1 crashes.",
+        "Ana has no result for request B after 120 ms, so it resends it to all replicas.",
+        "Each of S2, S3 and S4 relays B to the primary, S1, and waits to execute it.",
+        "Each of S2, S3 and S4 times out waiting to execute B, so it asks for a new primary: it sends VIEW-CHANGE for view 1.",
+        "S2 is next in turn and has VIEW-CHANGE from S2, S4, S3, so it sends NEW-VIEW as the primary of view 1. Requests carried over: #1 A.",
+      ]
+    `)
   })
 })
 

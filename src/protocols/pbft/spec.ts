@@ -224,12 +224,12 @@ export const spec = defineSpec({
   },
   sentences: {
     ...REPEATED_VOTE_SENTENCES,
-    retries: '{node} has no result for {request} after {timeoutMs} ms, so it sends the request to all replicas.',
+    retries: '{node} has no result for request {request} after {timeoutMs} ms, so it resends it to all replicas.',
     acceptsResult:
       '{node} has the result {result} for {request} from {replicas}. That is f + 1 = {needed}, so it accepts the result.',
     acceptsFirstResult: '{node} accepts the result {result} for {request} from {replica} alone.',
     repliesAgain: '{node} has already executed {request}, so it only resends its reply.',
-    relays: '{node} is a backup, so it relays {request} to the primary, {primary}.',
+    relays: '{node} relays {request} to the primary, {primary}, and waits to execute it.',
     assigns: '{node} is the primary of view {view}, so it assigns sequence number {seq} to {request}.',
     acceptsPrePrepare:
       '{node} has accepted no other request as number {seq} in view {view}, so it accepts {request} and sends PREPARE.',
@@ -255,12 +255,13 @@ export const spec = defineSpec({
     installsState:
       'The state from {from} matches the digest of stable checkpoint {seq}, so {node} installs it and skips ahead from number {lastExecuted}.',
     rejectsState: 'The state from {from} does not match the digest of checkpoint {seq}, so {node} rejects it.',
-    suspects: '{node}’s timer expires before it executes {request}, so it sends VIEW-CHANGE for view {view}.',
+    suspects:
+      '{node} times out waiting to execute {request}, so it asks for a new primary: it sends VIEW-CHANGE for view {view}.',
     abandonsViewChange: '{node}’s timer expires before view {failed} starts, so it sends VIEW-CHANGE for view {view}.',
     joins:
       '{node} has VIEW-CHANGE messages for later views from {replicas}. That is more than f = {f}, so it also sends VIEW-CHANGE for view {view}.',
     startsView:
-      '{node} is the primary of view {view} and has VIEW-CHANGE messages from {replicas}, so it sends NEW-VIEW. Requests carried over: {proposals}.',
+      '{node} is next in turn and has VIEW-CHANGE from {replicas}, so it sends NEW-VIEW as the primary of view {view}. Requests carried over: {proposals}.',
     entersView: '{node} accepts NEW-VIEW and enters view {view}. Requests carried over: {proposals}.',
     rejectsFewViewChanges:
       'NEW-VIEW for view {view} has only {count} of the {needed} VIEW-CHANGE messages that it needs, so {node} rejects it.',

@@ -39,6 +39,7 @@ type Context = ResultContext<State, Config, NoteName>
 export const results: ResultRules<State, Config, NoteName> = {
   premises: definePremises({
     startsView: { 'suspects|abandonsViewChange': ['view'] },
+    suspects: { 'relays|assigns|acceptsPrePrepare': ['node', 'request'] },
   }),
   question: () => 'Can a quorum of replicas agree on the order of requests?',
 

@@ -13,6 +13,7 @@ import { getOpenRun, updateOpenRun } from '#visualizer/player/ui/state/open-run.
 import { closeWhy } from '#visualizer/player/ui/state/why.ts'
 import { offers } from '#engine/simulator/capabilities.ts'
 import { loadResultRules } from '#protocols/catalog/protocol-displays.ts'
+import type { Result } from '#visualizer/results/result.ts'
 import { listSteps, type Step } from '#visualizer/results/why/steps.ts'
 import { findAwaitedResult } from './awaited-result.ts'
 
@@ -46,20 +47,23 @@ async function findCauses(player: Player): Promise<Route | undefined> {
   const { protocol, scenario } = player.run().plan
   const rules = offers(protocol, 'explanations') ? await loadResultRules(scenario.protocol) : undefined
   const steps = result ? listSteps(result, player.run(), rules) : []
-  const played = toPlaybackSteps(steps, player.run())
+  const played = toPlaybackSteps(steps, result, player.run())
   const [first] = played
   return first && { from: first.at, to: played.at(-1)?.until ?? first.until, causes: { steps, played } }
 }
 
-/** The last step is the result, which has its own caption. */
-function toPlaybackSteps(steps: readonly Step[], { plan, timeline: { trace } }: Run): readonly PlaybackStep[] {
+/** The result has its own caption. In a takeover, the last step is the decision behind it, such as a majority of votes. */
+function toPlaybackSteps(steps: readonly Step[], result: Result | undefined, run: Run): readonly PlaybackStep[] {
+  const { plan } = run
+  const { trace } = run.timeline
   const sentences = steps.map(({ at, text, events }): Sentence => ({
     kind: 'event',
     at,
     text,
     events: events.flatMap((id) => trace[id] ?? []),
   }))
-  const causes = sentences.slice(0, -1)
+  const endsWithDecision = result?.kind === 'failover' && sentences.at(-1)?.text !== result.sentence
+  const causes = endsWithDecision ? sentences : sentences.slice(0, -1)
   const { at = 0, events = [] } = sentences.at(-1) ?? {}
   // Steps of the same instant are spaced out.
   const earliest = (causes.at(-1)?.at ?? 0) + causes.length
