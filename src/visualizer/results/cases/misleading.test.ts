@@ -4,6 +4,7 @@ import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
 import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
 import { Run } from '#engine/run/run.ts'
 import { openShareLinkForTest } from '#visualizer/captions/testing/sample-runs.ts'
+import { getSpaceTimeDiagram } from '#visualizer/scene/spacetime/diagram-model.ts'
 import { narrateEvent } from '#visualizer/scene/text/event-sentences.ts'
 import { describeResults, findResults } from '../testing/pinned-runs.ts'
 import { formatMarks } from '../testing/format-marks.ts'
@@ -50,6 +51,16 @@ test('a request that has ended is not still blocked by a partition that has heal
   const text = await describeLink('#AOBFx5EJp9D-ahCc3hcPdsDVOX5BotICOy-GVmC2TRAmlqDd_ojw9hOLIF3a8tJSaM1TTtMUcs60PUn0')
   expect(text).toMatch(/Tolerated: Ana’s x = 6 succeeds, but Ben cannot be served: .* web server, and W2 is down/)
   expect(text).not.toMatch(/Still blocked|partition/)
+})
+
+test('the diagram has the lane of a client whose transfer starts no transaction', async () => {
+  const { run, moment } = await openShareLinkForTest(
+    '#ANzUa5EpdZHHnTcUKOyKyRvsJm2S4lomhxwVUQEnboI5FwmfHsOrMQeBpNePsNXKSAGtXPQ55DZyu1Q',
+  )
+  run.timeline.advanceTo(moment.at)
+
+  expect((await findResults(run)).at(-1)).toMatchObject({ kind: 'outcome-unknown', subject: { nodes: ['c1'] } })
+  expect(getSpaceTimeDiagram(run.timeline, moment, 'figure').lanes).toContain('c1')
 })
 
 test('a dropped value that its receiver had needs no way around', async () => {

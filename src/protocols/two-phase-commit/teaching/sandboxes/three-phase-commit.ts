@@ -51,7 +51,7 @@ const partition: Limit<NoteName> = {
 
 export const sandbox: AlgorithmSandbox<NoteName> = {
   source: 'Skeen, 1981',
-  figure: { diagram: 'causal', clientLanes: false },
+  figure: { diagram: 'causal' },
   sizes: [3, 4, 5],
   defaultSize: 4,
   setup(size) {
