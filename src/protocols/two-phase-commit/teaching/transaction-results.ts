@@ -300,7 +300,8 @@ function findCommitWithoutVoter(
     text: `${names(coordinator)} commits T${txn}, because ${names(bank)} voted yes before it crashed`,
     remark: `${names(bank)}’s vote is on its disk, so it must ask for the decision when it restarts`,
   })
-  return { ...about, kind: 'tolerated', describe }
+  const decisions = context.run.notes('commits', 'commitsAcked', 'commitsUnacked').filter((note) => note.at === at)
+  return { ...about, kind: 'tolerated', events: decisions.map(({ id }) => id), describe }
 }
 
 function findCommitWithoutCoordinator(txn: number, coordinator: NodeId, context: Context): OwnFinding | undefined {

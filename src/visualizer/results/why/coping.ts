@@ -55,10 +55,9 @@ const isPartOf = (work: ReadonlySet<TraceEvent>, { send }: SentMessage, history:
   getEvents([send], history).some((event) => listCauses(event, history.trace).some((cause) => work.has(cause)))
 
 /** Returns the loss of a message of the work, and the note with which it was sent. */
-function tellLoss({ stopped, outcomes, history, result }: Setback): readonly TraceEvent[] {
+function tellLoss({ stopped, outcomes, history }: Setback): readonly TraceEvent[] {
   const [loss] = getLost(getEvents([stopped.send], history), history)
-  const isShown = loss && outcomes.length > 0 && loss.at < result.since
-  return isShown ? [loss, ...getNotes(loss, history).slice(0, 1)] : []
+  return loss && outcomes.length > 0 ? [loss, ...getNotes(loss, history).slice(0, 1)] : []
 }
 
 /** Returns the sending of the message that takes the stopped one's place, after the request that it responds to. */
