@@ -16,7 +16,7 @@ import { toSentence } from '#visualizer/scene/text/event-sentences.ts'
 import { getNodeName, getNodeNameInSentence } from '#visualizer/scene/text/format.ts'
 import type { Context } from '../context.ts'
 import type { Result } from '../result.ts'
-import { getEvents, getTrigger, readHistory, type History } from './history.ts'
+import { getEvents, getTrigger, listAncestors, readHistory, type History } from './history.ts'
 import { rankMechanism } from './mechanism.ts'
 import { describeGroup } from './sentences.ts'
 
@@ -63,7 +63,7 @@ export function tellResults(results: readonly Result[], context: Context, interr
   const from = getEndOfAction(context.from, plan)
   const isReached = last.at < nextActionAt
   const ending = isReached ? toResultSentence(last, history) : { at: nextActionAt, events: [] }
-  const requests = findLastRequest(requestTimes, from, history)
+  const requests = findLastRequest(requestTimes, from, last, history)
   const fixed = [...requests, ...headlines.slice(0, -1).map((result) => toResultSentence(result, history))]
 
   const ranked = rankMechanism(headlines, context, history)
@@ -84,9 +84,20 @@ function covers(fixed: Sentence, { at, events: [event] }: Sentence): boolean {
   return fixed.at === at && !isConsequence
 }
 
-/** Only the latest of the user's requests is told, so that quick clicks do not fill the steps. */
-function findLastRequest(times: readonly Micros[], from: Micros, history: History): readonly Sentence[] {
-  const action = history.actions.findLast(({ at }) => at >= from && times.includes(at))
+/**
+ * Only the latest of the user's requests is told, so that quick clicks do not fill the steps. If a click makes several,
+ * one that leads to the result is told.
+ */
+function findLastRequest(
+  times: readonly Micros[],
+  from: Micros,
+  result: Result,
+  history: History,
+): readonly Sentence[] {
+  const requests = history.actions.filter(({ at }) => at >= from && times.includes(at))
+  const ofClick = requests.filter(({ at }) => at === requests.at(-1)?.at)
+  const work = [...listAncestors(getEvents(result.subject.events, history), history)]
+  const action = ofClick.findLast(({ id }) => work.some(({ cause }) => cause === id)) ?? ofClick.at(-1)
   if (!action) return []
 
   const call = history.trace.find(({ kind, cause }) => kind === 'call' && cause === action.id)

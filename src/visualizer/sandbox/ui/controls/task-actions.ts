@@ -2,6 +2,7 @@ import type { AlgorithmSandbox } from '#protocols/sandbox-kit/definition.ts'
 import type { SandboxTask } from '#protocols/sandbox-kit/tasks.ts'
 import { getSandboxKey, getSandboxScenarioId } from '#protocols/catalog/sandbox-registry.ts'
 import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
 import { toMessageRef } from '#engine/simulator/network/message-id.ts'
 import { msToMicros, type Micros } from '#engine/simulator/protocol.ts'
 import type { Scenario } from '#engine/simulator/scenario/schema.ts'
@@ -40,12 +41,18 @@ async function prepareDemonstration(player: Player, sandbox: AlgorithmSandbox, t
   return demonstrateTask(task, sandbox.requests, player.run(), withoutFaults)
 }
 
-/** Replaces the shown run as one undo step, and pauses at `at`. */
-function restartAt(player: Player, task: SandboxTask, scenario: Scenario, at: Micros): void {
+const listRequests = ({ script }: Scenario): readonly Intervention[] => script.filter((entry) => entry.do === 'op')
+
+/**
+ * Replaces the shown run as one undo step, and pauses at `at`. The requests of `setUp` do not count as the user's, so
+ * after a fault they get no steps and no results of their own.
+ */
+function restartAt(player: Player, task: SandboxTask, scenario: Scenario, at: Micros, setUp?: Scenario): void {
   cancelInteraction()
+  player.traffic.adopt(scenario.script)
+  if (setUp) player.traffic.add(listRequests(setUp), 'opened')
   player.editSetup(scenario)
   attributeEntries(player.run().plan.script, { performedFor: task })
-  player.traffic.adopt(player.run().plan.script)
 
   player.extendPast(at)
   player.seek(at)
@@ -61,9 +68,10 @@ async function playDemonstration(player: Player, sandbox: AlgorithmSandbox, task
   const demonstration = await prepareDemonstration(player, sandbox, task)
   if (!demonstration) return
 
-  const { scenario, startsAt, doneAt, restartButton } = demonstration
+  const { scenario, startsAt, doneAt, handover, restartButton } = demonstration
   const before = player.run().plan
-  restartAt(player, task, scenario, task.selection ? doneAt : Math.max(0, startsAt - msToMicros(before.pace / 2)))
+  const at = task.selection ? doneAt : Math.max(0, startsAt - msToMicros(before.pace / 2))
+  restartAt(player, task, scenario, at, handover.scenario)
   if (restartButton) recordRestart(restartButton, player.run().plan)
   if (!isUneditedRun(before) || countServers(before) !== countServers(player.run().plan)) {
     const text = describeRestart(sandbox, before, player.run().plan)

@@ -14,7 +14,7 @@ import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
 import { toActionStep } from '#visualizer/captions/steps/sequence.ts'
 import { createStepSource } from '#visualizer/captions/steps/source.ts'
 import { findCaptionQuery, getQueriedEdit, isPrepared } from './caption-edit.ts'
-import { describeEdit } from './result-caption.ts'
+import { describeEdit, isOnWayToDemoResult } from './result-caption.ts'
 import { NOTHING_TOLD, type ToldSteps, hasSameEvents } from '#visualizer/player/pacer.ts'
 
 /** Keeps the open run's result up to date, and gives playback its steps. Returns a function that ends this. */
@@ -91,7 +91,9 @@ const toToldSteps = memoizeWeak((result: ResultState, workspace: Workspace): Tol
   const edit = getQueriedEdit(result.query)
   if (!edit) return NOTHING_TOLD
 
-  const { steps = [], results = [] } = (result.is === 'found' && result.answer) || {}
+  const answer = result.is === 'found' ? result.answer : undefined
+  const isUntold = isOnWayToDemoResult(edit, answer, workspace.player.run().plan)
+  const { steps = [], results = [] } = (!isUntold && answer) || {}
   const resultAt = steps.length > 0 ? steps[0]?.resultAt : results.at(-1)?.at
   const text = describeEdit(workspace.player, edit, isPrepared(edit, workspace))
   const action = { ...toActionStep(getEditTime(edit), text, result.query.plan), resultAt }

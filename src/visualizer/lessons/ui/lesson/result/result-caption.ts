@@ -1,5 +1,6 @@
 import { isFixedClip } from '#engine/simulator/scenario/worksheet-run.ts'
 import { isFault, type Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
 import { msToMicros } from '#engine/simulator/protocol.ts'
 import type { ResultKind } from '#engine/simulator/protocol/results.ts'
 import { isEndlessRun } from '#engine/simulator/run/extension.ts'
@@ -75,7 +76,7 @@ function buildResultCaption(
   if (ofRequest) return toCaption(player, ofRequest, hasSetup ? '' : heading)
 
   const limit = findLimit(player, answer, isPresenting)
-  if (!result || isOnWayToDemoResult(player, result)) return narrate(player, heading, limit?.text)
+  if (!result || isOnWayToDemoResult(edit, answer, player.run().plan)) return narrate(player, heading, limit?.text)
   if (hasMovedOn(player, result, answer)) return narrateAfter(player, result, heading)
   // A request of the user has a step of its own, while the results are computed again.
   if (isPending) return toPending(heading, getCaptionStep(player)?.text || result.text, limit?.text)
@@ -171,10 +172,16 @@ export function describeEdit(player: Player, edit: UserScriptEdit, isFromLink: b
 }
 
 /** A task's demonstration may need several faults. That the first of them does no harm is not its result. */
-function isOnWayToDemoResult(player: Player, { kind }: Result): boolean {
-  const isAhead = (entry: Intervention) => isFault(entry) && msToMicros(entry.atMs) > player.getState().at
+export function isOnWayToDemoResult(
+  { intervention }: UserScriptEdit,
+  answer: FaultAnswer | undefined,
+  plan: RunPlan,
+): boolean {
+  const isLaterFault = (entry: Intervention) => isFault(entry) && entry.atMs > intervention.atMs
   const isOfTask = (entry: Intervention) => getAttribution(entry).performedFor !== undefined
-  return kind === 'tolerated' && player.run().plan.script.some((entry) => isAhead(entry) && isOfTask(entry))
+  return (
+    answer?.results.at(-1)?.kind === 'tolerated' && plan.script.some((entry) => isLaterFault(entry) && isOfTask(entry))
+  )
 }
 
 function isAtEdit(player: Player, edit: UserScriptEdit): boolean {
