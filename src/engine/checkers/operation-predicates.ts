@@ -1,3 +1,4 @@
+import { memoizeWeak } from '#engine/lib/memoize.ts'
 import type { Protocol } from '#engine/simulator/protocol.ts'
 import type { OpSemantics } from '#engine/simulator/protocol/op-semantics.ts'
 import type { OperationRecord } from '#engine/simulator/world.ts'
@@ -9,6 +10,12 @@ export function createOpKindLookup(
   const kinds = new Map(protocol.operations.map(({ op, semantics }) => [op, semantics]))
   return ({ op }) => kinds.get(op.op)
 }
+
+const getOpKindLookup = memoizeWeak(createOpKindLookup)
+
+/** Returns the kind of a single request. */
+export const getSemantics = (record: OperationRecord, plan: { readonly protocol: Protocol }): OpSemantics | undefined =>
+  getOpKindLookup(plan.protocol)(record)
 
 /** Returns true for a write that succeeded. A `cas` that returned `false` wrote nothing. */
 export function isAcknowledgedWrite(record: OperationRecord, kind: OpSemantics | undefined): boolean {

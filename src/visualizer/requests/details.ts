@@ -1,4 +1,5 @@
 /** The details of an outcome: where a write is stored, whether a request took effect, or a transaction's steps. */
+import { getSemantics } from '#engine/checkers/operation-predicates.ts'
 import type { WriteDurability } from '#engine/checkers/durability/write-durability.ts'
 import { fillTemplate } from '#engine/lib/format-text.ts'
 import { createEventIndex } from '#engine/simulator/event-index.ts'
@@ -10,7 +11,7 @@ import type { NoteEvent } from '#engine/simulator/trace.ts'
 import type { OperationRecord } from '#engine/simulator/world.ts'
 import { formatList, getNodeName } from '#visualizer/scene/text/format.ts'
 import { formatTransactionSteps, isReadOnlyOp } from '#visualizer/scene/text/requests.ts'
-import { getSemantics, isRisk, type JudgedRequest } from './statuses.ts'
+import { isRisk, type JudgedRequest } from './statuses.ts'
 
 /** Returns an empty string if the outcome says enough. */
 export function describeDetail({ record, status }: JudgedRequest, run: Run, moment: RunMoment): string {

@@ -1,7 +1,7 @@
 /** The outcome of each request, from the history and the checkers. It makes no text, so it is cheap for a long run. */
+import { getSemantics } from '#engine/checkers/operation-predicates.ts'
 import { findRowIdAnomalies } from '#engine/checkers/durability/row-ids.ts'
 import type { WriteDurability } from '#engine/checkers/durability/write-durability.ts'
-import { createOpKindLookup } from '#engine/checkers/operation-predicates.ts'
 import { getDurabilityStatus } from '#engine/lib/durability-status.ts'
 import { memoizeWeak } from '#engine/lib/memoize.ts'
 import type { Run } from '#engine/run/run.ts'
@@ -70,10 +70,6 @@ export function listJudgedRequests(run: Run, moment: RunMoment): readonly Judged
     return { record, status: getWriteStatus(durabilities.get(record.op.id)) }
   })
 }
-
-const getKindLookup = memoizeWeak(createOpKindLookup)
-
-export const getSemantics = (record: OperationRecord, { protocol }: RunPlan) => getKindLookup(protocol)(record)
 
 function getSeenStatus(record: OperationRecord, plan: RunPlan): RequestStatus {
   switch (record.outcome) {

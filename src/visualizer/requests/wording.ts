@@ -1,3 +1,4 @@
+import { getSemantics } from '#engine/checkers/operation-predicates.ts'
 import { acknowledgedWriteOutcomes, durabilityLabels } from '#engine/lib/durability-status.ts'
 import { countWithNoun } from '#engine/lib/format-text.ts'
 import { groupBy } from '#engine/lib/lists.ts'
@@ -12,7 +13,7 @@ import {
   formatShortRequest,
   getReturnedValue,
 } from '#visualizer/scene/text/requests.ts'
-import { getSemantics, type JudgedRequest, type RequestStatus } from './statuses.ts'
+import type { JudgedRequest, RequestStatus } from './statuses.ts'
 
 /** In the order in which a load's counts are listed. */
 const statusLabels: Readonly<Record<RequestStatus, string>> = {

@@ -1,5 +1,5 @@
 /** The results of the requests that the user sends after a fault or a repair. */
-import { createOpKindLookup } from '#engine/checkers/operation-predicates.ts'
+import { getSemantics } from '#engine/checkers/operation-predicates.ts'
 import { msToMicros, type Micros } from '#engine/simulator/protocol.ts'
 import type { Finding, ResultKind } from '#engine/simulator/protocol/results.ts'
 import { wasResponseAwaited, type OperationRecord } from '#engine/simulator/world.ts'
@@ -77,7 +77,7 @@ function chooseOutcomes(requests: readonly OperationRecord[], found: readonly Ca
 
 /** A compare-and-set that finds another value gets a response, but has no effect. */
 const hasSucceeded = (request: OperationRecord, { plan }: Context): boolean =>
-  request.outcome === 'ok' && !isNoEffectResponse(request, createOpKindLookup(plan.protocol)(request))
+  request.outcome === 'ok' && !isNoEffectResponse(request, getSemantics(request, plan))
 
 /** A protocol may dismiss a request's harm in favor of another headline. The user has still asked about that request. */
 function findHarm(request: OperationRecord, found: readonly Candidate[], context: Context): Candidate | undefined {

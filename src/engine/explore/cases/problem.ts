@@ -1,5 +1,5 @@
 import type { Intervention, InterventionOf } from '#engine/simulator/faults/interventions.ts'
-import { withOpDefaults } from '#engine/simulator/nodes/requests.ts'
+import { toRequestId, withOpDefaults } from '#engine/simulator/nodes/requests.ts'
 import { formatEventFields } from '#engine/lib/event-fields.ts'
 import { createRunPlan, type RunPlan } from '#engine/simulator/plan.ts'
 import { microsToMs, msToMicros, type Micros, type NodeId, type Op, type Protocol } from '#engine/simulator/protocol.ts'
@@ -104,7 +104,7 @@ export const getRequester = ({ client, node }: Request): NodeId => client ?? nod
 
 /** As in a run, an id is a node and a time. The checks recognize a request in a program's data by that form. */
 export function toOp(request: Request, at: Micros, position: number): Op {
-  const id = `${getRequester(request)}@${Math.floor(microsToMs(at)) + position + 1}`
+  const id = toRequestId(getRequester(request), msToMicros(Math.floor(microsToMs(at)) + position + 1))
   return { id, ...omit(request, 'client', 'node') } as Op
 }
 

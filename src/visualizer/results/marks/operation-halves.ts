@@ -1,3 +1,4 @@
+import { getSemantics } from '#engine/checkers/operation-predicates.ts'
 import type { VerdictEvidence } from '#engine/checkers/verdict.ts'
 import type { RunPlan } from '#engine/simulator/plan.ts'
 import type { Value, ViolationHalf } from '#engine/simulator/protocol.ts'
@@ -72,9 +73,6 @@ function chooseComparison(updates: readonly OperationRecord[], plan: RunPlan) {
   if (kinds.every((kind) => kind === 'write')) return describeStaleValue
   return kinds.every((kind) => kind === 'append' || kind === 'add') ? describeMissedElement : undefined
 }
-
-const getSemantics = (record: OperationRecord, { protocol }: RunPlan) =>
-  protocol.operations.find(({ op }) => op === record.op.op)?.semantics
 
 /** Returns true if `first` had succeeded before `second` began, on the same key. */
 const precedes = (first: OperationRecord, second: OperationRecord): boolean =>
