@@ -167,7 +167,13 @@ function explainDecision(lieutenant: General, at: Micros, context: Context): str
   const votes = config.rules['majority-at-every-level'] ? listVotes(general.tree) : listValues(general.tree)
   const { attack, retreat } = countPlans(votes)
   if (attack === retreat) return `no value has a majority at ${names(id)}, and the default is “retreat”`
-  return `a lieutenant follows the majority, and ${Math.max(attack, retreat)} of ${names(id)}’s ${votes.length} values say “${general.decision}”`
+
+  const count = `a lieutenant follows the majority, and ${Math.max(attack, retreat)} of ${names(id)}’s ${votes.length} values say “${general.decision}”`
+  // A “retreat” may be a default, and a deeper tree has majorities, which no general has sent.
+  if (config.m !== 1 || general.decision !== 'attack') return count
+
+  const senders = [general.commander, ...Object.keys(general.tree.relays)]
+  return `${count}: those from ${names(...senders.filter((_, index) => votes[index] === 'attack'))}`
 }
 
 function explainDefault({ id, context: { commander } }: General, at: Micros, context: Context): string {
