@@ -40,6 +40,9 @@ const pinnedSequences: readonly { slug: string; seed: number; bug: string }[] = 
   { slug: 'checkpointing', seed: 1799055129, bug: '“Recovered” hid the orphan of an earlier wipe' },
   { slug: 'version-vectors', seed: 1799055129, bug: 'a checker’s whole explanation became the headline' },
   { slug: 'pbft', seed: 1799100001, bug: 'a failover stayed after later view changes, which count as “Blocked”' },
+  { slug: 'bully', seed: 1799416300, bug: 'the oracle compared a split brain that had ended with that of other nodes' },
+  { slug: 'bully', seed: 1799416302, bug: 'the oracle took a new split brain for an old one of the same nodes' },
+  { slug: 'bully', seed: 1799416303, bug: 'the oracle took the end of a new split brain for that of an old one' },
 ]
 
 const sequences = selectedSandboxSlugs.flatMap((slug) => [
@@ -81,6 +84,8 @@ const pinnedEdits = [
   toScenarioCase('F6', 1799003561),
   // “Nothing changes” hid an election that never ends.
   toScenarioCase('N9', 1799055140),
+  // The end withdrew “Nothing changes”, which left no line from the fault until then.
+  toScenarioCase('N10', 1799416316),
 ]
 const edits = [...pinnedEdits.filter(isSelected), ...listScenarioCases(10)]
 
@@ -102,9 +107,11 @@ test.for(listScenarioCases(29))('$id has the same results as a sandbox, seed $se
     const ofSandbox = findAnswer(sandbox, { index: 0, lastIndex: 0 }, user.rules)
 
     // The entry about the stakes is at the very end. If the stakes differ, it also withdraws “Nothing changes”.
+    // If that was the first result, the question takes its place.
+    const withdrawn = ofSandbox?.results[0]?.kind === 'unchanged' ? ['unchanged', 'pending'] : ['unchanged']
     const listResults = (answer: FaultAnswer | undefined) =>
       answer?.results
-        .filter(({ at, kind }) => at < endsAt && kind !== 'unchanged')
+        .filter(({ at, kind }) => at < endsAt && !withdrawn.includes(kind))
         .map((result) => omit(result, 'until'))
     expect(listResults(user.answer), describeEdits(run)).toEqual(listResults(ofSandbox))
   }

@@ -51,7 +51,7 @@ function withOtherFailures(own: readonly Candidate[], found: readonly Candidate[
 }
 
 /** Begins with one steady line, if the first result takes time. */
-function withQuestion(results: readonly Candidate[], context: Context): readonly Candidate[] {
+export function withQuestion(results: readonly Candidate[], context: Context): readonly Candidate[] {
   const { from, isOtherEdit } = context
   if (isOtherEdit || results[0]?.shownAt === from) return results
 

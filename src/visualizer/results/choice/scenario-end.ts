@@ -8,6 +8,7 @@ import type { Context } from '../context.ts'
 import { findEndings, type Ending } from '../finding/ending.ts'
 import { aboutWrite } from '../finding/safety.ts'
 import { MILD_KINDS, UNSAFE_KINDS } from '../result.ts'
+import { withQuestion } from './headlines.ts'
 
 /** Cuts the results off at the end of a scenario, and adds what the edit has done to its stakes. Throws `ScenarioError`. */
 export function endWithScenario(results: readonly Candidate[], run: Run, edit: UserScriptEdit, context: Context) {
@@ -31,7 +32,7 @@ export function endWithScenario(results: readonly Candidate[], run: Run, edit: U
 
   // If the end differs, it was not true that nothing changes.
   const earlier = shown.filter(({ shownAt, kind }) => shownAt < endsAt && !(isChange && kind === 'unchanged'))
-  return { shown: [...earlier, toHeadline(ending, last, context)], isCutShort }
+  return { shown: withQuestion([...earlier, toHeadline(ending, last, context)], context), isCutShort }
 }
 
 /** The guarantees and the figure name a failure at the end, so the caption must not keep a milder name. */

@@ -190,12 +190,17 @@ const isSilentSplitBrain = ({ kind, check = '', since, subject: { nodes } }: Res
   !withEdit().isViolatedAt(check, since) &&
   nodes.filter((id) => withEdit().leadsBetween(id, since, since)).length > 1
 
+/** Compares the two runs while the result's violation lasts. One that has ended by then is another violation. */
 function hasSameViolators({ check, since }: Result, { run, runWithout }: Evidence): boolean {
-  const [nodes, usual] = [run, runWithout()].map((side) => {
-    const verdict = getViolations(side, since).find((other) => other.check === check)
-    return verdict?.again?.nodes ?? verdict?.evidence.nodes
-  })
-  return isSameJsonValue(nodes, usual)
+  const findVerdict = (side: Run, at: Micros) => getViolations(side, at).find((other) => other.check === check)
+  const endedAt = findVerdict(run, since)?.until
+  const [verdict, usual] = [run, runWithout()].map((side) =>
+    findVerdict(side, endedAt === undefined ? since : endedAt - 1),
+  )
+  if (usual?.until !== undefined) return false
+
+  const getViolators = (other: Verdict | undefined) => other?.again?.nodes ?? other?.evidence.nodes
+  return isSameJsonValue(getViolators(verdict), getViolators(usual))
 }
 
 /** At a scenario's end, exactly one of the two runs has the harm that the edit prevents or causes, or else both do. */
