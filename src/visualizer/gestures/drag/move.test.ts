@@ -108,7 +108,7 @@ test(
     const preCommit = user.arrows.find(({ message }) => message.type === 'preCommit')
     const sentX = (preCommit && getMessageArrowPixels(preCommit, user.coords, Infinity)[0]?.x) ?? NaN
     user.kill('n1', sentX + 5)
-    user.partition(2, sentX + 1.3 * user.coords.scale)
+    user.partition(3, sentX + 1.3 * user.coords.scale)
     expect(getResult(user)?.text).toMatch(/^Violation: .*commit.*abort|^Violation: .*abort.*commit/)
   },
 )
