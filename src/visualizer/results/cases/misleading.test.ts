@@ -54,13 +54,13 @@ test('a request that has ended is not still blocked by a partition that has heal
 })
 
 test('the diagram has the lane of a client whose transfer starts no transaction', async () => {
-  const { run, moment } = await openShareLinkForTest(
+  const { run } = await openShareLinkForTest(
     '#ANzUa5EpdZHHnTcUKOyKyRvsJm2S4lomhxwVUQEnboI5FwmfHsOrMQeBpNePsNXKSAGtXPQ55DZyu1Q',
   )
-  run.timeline.advanceTo(moment.at)
+  run.timeline.advanceTo(run.plan.endsAt)
 
   expect((await findResults(run)).at(-1)).toMatchObject({ kind: 'outcome-unknown', subject: { nodes: ['c1'] } })
-  expect(getSpaceTimeDiagram(run.timeline, moment, 'figure').lanes).toContain('c1')
+  expect(getSpaceTimeDiagram(run.timeline, run.timeline.frontier, 'figure').lanes).toContain('c1')
 })
 
 test('a dropped value that its receiver had needs no way around', async () => {
