@@ -305,6 +305,16 @@ test('a mock exam survives a reload, is marked when the time is up, and feeds th
   await expect(page.getByRole('main')).not.toContainText(/Correct|Not quite/)
   expect(await findAxeViolations(page)).toEqual([])
 
+  await test.step('a small laptop shows the whole diagram above the footer', async () => {
+    await page.setViewportSize({ width: 1366, height: 650 })
+    const question = page.getByRole('heading', { name: /^Question \d+ of \d+: Lamport timestamps/ })
+    while (!(await question.isVisible())) await button(page, 'Next').click()
+    const figure = await page.locator('.case-figure svg').boundingBox()
+    const footer = await page.locator('.question-footer').boundingBox()
+    expect(figure!.y + figure!.height).toBeLessThanOrEqual(footer!.y)
+    await page.setViewportSize(phone.viewport)
+  })
+
   await page.clock.fastForward('01:00:00')
   await expect(heading(page)).toHaveText(/Checked: [01] of \d+ marks/)
   await expect(page.getByText(/you have [01] of 80 marks/)).toBeVisible()

@@ -47,7 +47,7 @@ export function AssignmentPage({ title, description }: { title: string; descript
       </div>
     )
   return (
-    <div key={fragment} className="mx-auto flex w-full max-w-5xl flex-1 flex-col">
+    <div key={fragment} className="mx-auto flex w-full max-w-7xl flex-1 flex-col">
       {link.kind === 'assignment' && <StudentAssignmentView assignment={link.assignment} />}
       {link.kind === 'submission' && (
         <>

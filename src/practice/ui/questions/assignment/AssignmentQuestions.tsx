@@ -106,6 +106,8 @@ interface QuestionPagerProps extends AnswersProps {
   ) => ReactNode
   /** The index of the question to open. Default: 0. */
   readonly initialIndex?: number
+  /** Goes above the questions' numbers. */
+  readonly header?: ReactNode
   /** Goes before the button that hands in. */
   readonly children?: ReactNode
 }
@@ -169,8 +171,11 @@ export function QuestionPager(props: QuestionPagerProps) {
       onSubmit={(event) => event.preventDefault()}
       onKeyDown={focusEmptyInputOnEnter}
     >
-      <div className="question-body">
+      <div className="assignment-overview">
+        {props.header}
         {count > 1 && <QuestionNumbers ref={numbers} {...{ questions, index, incomplete }} onShow={show} />}
+      </div>
+      <div className="question-body">
         <h2 ref={heading} tabIndex={-1} className="py-1 text-14 font-semibold text-muted outline-none">
           {`Question ${index + 1} of ${count}: ${formatTitle(question, showsMarks)}`}
         </h2>

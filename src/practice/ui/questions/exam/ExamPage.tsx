@@ -77,11 +77,13 @@ function RunningExam({ exam, questions }: { exam: MockExam; questions: readonly 
     scrollTo(0, 0)
   }
   return (
-    <div className="mx-auto flex w-full max-w-5xl flex-1 flex-col">
-      <header className="assignment-header">
-        <PageHeading title="Mock exam" />
-      </header>
+    <div className="mx-auto flex w-full max-w-7xl flex-1 flex-col">
       <QuestionPager
+        header={
+          <header className="assignment-header">
+            <PageHeading title="Mock exam" />
+          </header>
+        }
         questions={questions}
         answers={exam.answers}
         showsMarks

@@ -35,7 +35,7 @@ export function RoomQuestions({ phone, exercise }: RoomQuestionsProps) {
         {describeSubmissionStatus(phone, exercise.id, sentLink) ??
           (isOver ? 'Your lecturer has closed the room.' : undefined)}
       </output>
-      <div className="mx-auto flex w-full max-w-5xl flex-1 flex-col [--bottom-bar-height:0px]">
+      <div className="mx-auto flex w-full max-w-7xl flex-1 flex-col [--bottom-bar-height:0px]">
         <StudentAssignmentView assignment={payload.assignment} send={send} />
       </div>
     </>
