@@ -50,6 +50,13 @@ export const rectAround = ({ x, y }: Point, halfWidth: number, halfHeight: numbe
   bottom: y + halfHeight,
 })
 
+export const padRect = ({ left, top, right, bottom }: Rect, margin: number): Rect => ({
+  left: left - margin,
+  top: top - margin,
+  right: right + margin,
+  bottom: bottom + margin,
+})
+
 export const getNearestPoint = ({ left, top, right, bottom }: Rect, { x, y }: Point): Point => ({
   x: clamp(x, left, right),
   y: clamp(y, top, bottom),

@@ -1,6 +1,7 @@
 // @module-tag slow
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { rectToPolygon } from '#visualizer/drawing/backend.ts'
 import { stubLayoutNodes, parseNodeGroups } from '../../testing/world-builders.ts'
 import { distanceToPolyline, distanceToSegment, isRectWithin, rectsOverlap } from '../geometry.ts'
 import { getRectCenter } from '../occupied-areas.ts'
@@ -136,6 +137,21 @@ test('a side that another side divides has its name on both parts', () => {
 test('a client on no side is labeled as being on all of them', () => {
   expect(listLabels(3, 1, 'n1 | n2 n3')).toEqual(['Both sides'])
   expect(listLabels(5, 1, 'n3 | n1 | n2 n4 n5')).toEqual(['All sides', 'Side 1', 'Side 2', 'Side 3'])
+})
+
+test.for([
+  [3, 'n1 | n2 n3'],
+  [3, 'n1 n2 | n3'],
+  [5, 'n1 n2 | n3 n4 n5'],
+  [5, 'n1 n5 | n2 n3'],
+  [5, 'n3 | n1 | n2 n4 n5'],
+] as const)('with %i servers in %s, the label of a node on no side lies on its island', ([servers, sides]) => {
+  for (const box of [laptop, phone, projector, narrow]) {
+    const { areas, sideLabels } = layOut(servers, 1, parseNodeGroups(sides), [], box).after
+    const corners = sideLabels.filter(({ text }) => /^(Both|All)/.test(text)).flatMap(({ rect }) => rectToPolygon(rect))
+    const sidesAtCorners = new Set(corners.map((corner) => findAreaAt(areas, corner)?.side))
+    expect(sidesAtCorners, `${box.width} px`).toEqual(new Set([undefined]))
+  }
 })
 
 test('a partition ends where a figure beside the graph begins', () => {

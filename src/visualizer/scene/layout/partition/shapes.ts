@@ -6,7 +6,7 @@ import { intersectSegments, lerpPoint, type Point, type Rect } from '../geometry
 import type { PlacedNode } from '../nodes/reserved-space.ts'
 import type { StageViewport } from '../stage-sizes.ts'
 import { findDrawnBorders } from './drawn-line.ts'
-import { placeSideLabels, type LabeledGraph, type SideLabel } from './side-labels.ts'
+import { placeIslandLabels, placeSideLabels, type LabeledGraph, type SideLabel } from './side-labels.ts'
 import { connectSides, getClearance, measureFromSide, traceTerritories, type SidedNode } from './territory.ts'
 import { buildZigzag, type PartitionZigzagLine } from './zigzag.ts'
 
@@ -49,7 +49,11 @@ export function buildPartitionShapes(
   const layers = getMembers(undefined).length > 0 ? [...shownSides, undefined] : shownSides
   const borders = findDrawnBorders(lines, shownSides.map(getMembers), box)
   const { corridors, clusters } = connectSides(nodes, sizes)
-  const measures = layers.map((side) => measureFromSide(getMembers(side), corridors, borders, sizes))
+  const islandLabels = placeIslandLabels(clusters, corridors, graph)
+  const getLabelRects = (side: number | undefined) => (side === undefined ? islandLabels.map(({ rect }) => rect) : [])
+  const measures = layers.map((side) =>
+    measureFromSide(getMembers(side), corridors, borders, sizes, getLabelRects(side)),
+  )
   const bounds = getBounds(box, stage)
   const territories = traceTerritories(measures, bounds, sizes.radius / 4)
 
@@ -64,7 +68,7 @@ export function buildPartitionShapes(
   const cracks = outlines.flatMap(({ side, rings }, i) =>
     side === undefined ? [] : rings.flatMap(({ inner }) => inner.flatMap((line) => clipLine(line, areas.slice(i + 1)))),
   )
-  const sideLabels = placeSideLabels(clusters, graph, cracks, (point) => findAreaAt(areas, point)?.side)
+  const sideLabels = placeSideLabels(clusters, islandLabels, graph, cracks, (point) => findAreaAt(areas, point)?.side)
   return { areas, cracks: cracks.map(fromTopDown), sideLabels }
 }
 

@@ -3,6 +3,7 @@ import { formatPartitionSideName } from '../../text/format.ts'
 import {
   clamp,
   distanceToRect,
+  padRect,
   rectAround,
   rectsOverlap,
   segmentTouchesRect,
@@ -13,7 +14,7 @@ import { getClientNameRect, getNodeRect, getStageBounds } from '../nodes/extents
 import { getNodeSlotRects, type ReservedSpace } from '../nodes/reserved-space.ts'
 import { getRectCenter } from '../occupied-areas.ts'
 import type { StageElementSizes, StageViewport } from '../stage-sizes.ts'
-import { getBodyRadius, type SidedNode } from './territory.ts'
+import { getBodyRadius, getCorridorRadius, getRectWithTexts, type Corridor, type SidedNode } from './territory.ts'
 import { touchesPartitionLine, type PartitionZigzagLine } from './zigzag.ts'
 
 /** The name of a side, beside some of its nodes. It shows without color which separate parts are one side. */
@@ -52,18 +53,61 @@ const SHORT_TEXT_COST = 12
 /** How many nodes of a cluster are tried. */
 const MAX_ANCHORS = 6
 
-/** Places one label for each cluster of connected nodes. `sideAt` returns the side whose area is at a point. */
+type Cluster = readonly SidedNode[]
+
+const isOnSide = ([node]: Cluster): boolean => node?.side !== undefined
+
+/** Places a label for each node on no side. Its island is then traced around both. */
+export function placeIslandLabels(
+  clusters: readonly Cluster[],
+  corridors: readonly Corridor[],
+  graph: LabeledGraph,
+): readonly SideLabel[] {
+  const nodes = clusters.flat()
+  const claimed = nodes.filter(({ side }) => side !== undefined).map((node) => getRectWithTexts(node, graph.sizes))
+  const radius = getCorridorRadius(graph.sizes)
+  const isOnCorridor = (rect: Rect) => corridors.some(([a, b]) => segmentTouchesRect(padRect(rect, radius), a, b))
+
+  // An island cannot grow into these parts of a side.
+  const flaws: readonly Flaw[] = [
+    { cost: 40, isIn: (rect) => claimed.some((area) => rectsOverlap(rect, area)) },
+    { cost: 40, isIn: isOnCorridor },
+  ]
+  const islands = clusters.filter((cluster) => !isOnSide(cluster))
+  return placeLabels(islands, nodes, graph, flaws, [])
+}
+
+/**
+ * Adds one label for each cluster of connected nodes to the labels of the islands. `sideAt` returns the side whose
+ * area is at a point.
+ */
 export function placeSideLabels(
-  clusters: readonly (readonly SidedNode[])[],
-  { box, sizes, slots, regionLabels }: LabeledGraph,
+  clusters: readonly Cluster[],
+  islandLabels: readonly SideLabel[],
+  graph: LabeledGraph,
   cracks: readonly PartitionZigzagLine[],
   sideAt: (point: Point) => number | undefined,
 ): readonly SideLabel[] {
-  const nodes = clusters.flat()
-  const sided = clusters.filter(([node]) => node?.side !== undefined)
+  const sided = clusters.filter(isOnSide)
   // One crack between two sides needs no names.
-  const labeled = sided.length > 2 ? clusters : clusters.filter((cluster) => !sided.includes(cluster))
-  const sideCount = new Set(sided.flat().map(({ side }) => side)).size
+  if (sided.length <= 2) return islandLabels
+
+  const flaws: readonly Flaw[] = [
+    { cost: 200, isIn: (rect, { side }) => sideAt(getRectCenter(rect)) !== side },
+    { cost: 14, isIn: (rect) => touchesPartitionLine(rect, cracks) },
+  ]
+  return placeLabels(sided, clusters.flat(), graph, flaws, islandLabels)
+}
+
+/** Returns the `earlier` labels, followed by one for each of the `labeled` clusters. */
+function placeLabels(
+  labeled: readonly Cluster[],
+  nodes: readonly SidedNode[],
+  { box, sizes, slots, regionLabels }: LabeledGraph,
+  areaFlaws: readonly Flaw[],
+  earlier: readonly SideLabel[],
+): readonly SideLabel[] {
+  const sideCount = new Set(nodes.flatMap(({ side }) => side ?? [])).size
 
   const reserved = nodes.flatMap((node) => [getNodeRect(node, sizes), ...getNodeSlotRects(slots.get(node.id), sizes)])
   const names = [
@@ -71,7 +115,7 @@ export function placeSideLabels(
     ...nodes.filter(({ client }) => client).map((node) => getClientNameRect(node, sizes)),
   ]
 
-  const labels: SideLabel[] = []
+  const labels = [...earlier]
   const gapTo = (rect: Rect, node: SidedNode) => distanceToRect(rect, node) - getBodyRadius(node, sizes)
   const flaws: readonly Flaw[] = [
     { cost: 400, isIn: (rect) => labels.some((label) => rectsOverlap(rect, label.rect)) },
@@ -84,9 +128,7 @@ export function placeSideLabels(
     { cost: 8, isIn: (rect) => nodes.some((node) => rectsOverlap(rect, getBadgeRect(node, sizes))) },
     { cost: 5, isIn: (rect) => reserved.some((area) => rectsOverlap(rect, area)) },
     { cost: 2, isIn: (rect, own) => !sizes.crowded && nodes.some((node) => segmentTouchesRect(rect, own, node)) },
-    // The island of a node on no side may be too small for a label.
-    { cost: 200, isIn: (rect, { side }) => side !== undefined && sideAt(getRectCenter(rect)) !== side },
-    { cost: 14, isIn: (rect) => touchesPartitionLine(rect, cracks) },
+    ...areaFlaws,
   ]
 
   for (const cluster of labeled) {

@@ -22,13 +22,14 @@ export interface SidedNode extends PlacedNode {
 }
 
 /** A straight strip between two nodes of one side. It counts as part of the side, and so keeps both in one area. */
-type Corridor = readonly [SidedNode, SidedNode]
+export type Corridor = readonly [SidedNode, SidedNode]
 
 /** Includes a server's timer arc, and the corners of a client's square. */
 export const getBodyRadius = ({ client }: PlacedNode, sizes: StageElementSizes): number =>
   client ? sizes.client * 1.3 : sizes.radius + (sizes.crowded ? 0 : NODE_RIM_WIDTH * sizes.unit)
 
-const getCorridorRadius = ({ unit, small }: StageElementSizes): number => Math.max(NODE_RIM_WIDTH * unit, small / 2)
+export const getCorridorRadius = ({ unit, small }: StageElementSizes): number =>
+  Math.max(NODE_RIM_WIDTH * unit, small / 2)
 
 /** Connects the nodes of each side, nearest first, unless another side is in the way. `clusters` are the connected nodes. */
 export function connectSides(nodes: readonly SidedNode[], sizes: StageElementSizes) {
@@ -62,18 +63,20 @@ const NEUTRAL_WEIGHT = 4
 /** The distance that a pixel beyond a drawn line counts as. It is so large that the line decides. */
 const BEYOND_LINE_WEIGHT = 1000
 
-/** Returns the function that measures how far a point is from one side, whose nodes are `members`. */
+/** Returns the function that measures how far a point is from one side, whose nodes are `members`. It includes its `labels`. */
 export function measureFromSide(
   members: readonly SidedNode[],
   corridors: readonly Corridor[],
   borders: readonly DrawnBorder[],
   sizes: StageElementSizes,
+  labels: readonly Rect[],
 ): (point: Point) => number {
   const ownCorridors = corridors.filter(([a]) => members.includes(a))
   // Beyond another side's corridor, a text would get an area without a node.
   const isUndivided = (rect: Rect) =>
     corridors.every(([a, b]) => members.includes(a) || !segmentTouchesRect(rect, a, b))
-  const texts = sizes.crowded ? [] : members.map((node) => getRectWithTexts(node, sizes)).filter(isUndivided)
+  const nodeTexts = sizes.crowded ? [] : members.map((node) => getRectWithTexts(node, sizes)).filter(isUndivided)
+  const texts = [...nodeTexts, ...labels]
   const margin = getZigzagAmplitude(sizes.unit) + NODE_RIM_WIDTH * sizes.unit
   const corridorRadius = getCorridorRadius(sizes)
   const [first] = members
@@ -107,7 +110,7 @@ export function getClearance(
 }
 
 /** Returns the part of a node that has its crown and cells, or its name. */
-function getRectWithTexts(node: PlacedNode, sizes: StageElementSizes): Rect {
+export function getRectWithTexts(node: PlacedNode, sizes: StageElementSizes): Rect {
   if (node.client) return getClientNameRect(node, sizes)
 
   const { top, bottom } = getNodeRect(node, sizes)
