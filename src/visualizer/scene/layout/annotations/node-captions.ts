@@ -1,7 +1,7 @@
 import { lazy } from '#engine/lib/memoize.ts'
 import { stripTermNumberSuffix } from '../../network/label-variants.ts'
 import { getStageBounds } from '../nodes/extents.ts'
-import { clamp, distance, lerpPoint, rectAround, type Point } from '../geometry.ts'
+import { clamp, distance, distanceToRect, lerpPoint, padRect, rectAround, type Point } from '../geometry.ts'
 import { isStageRectUnoccupied, type OccupiedStageArea, type TextWidthMeasurer } from '../occupied-areas.ts'
 import type { StageLayout } from '../stage-layout.ts'
 import { getTextSlotRect } from '../nodes/reserved-space.ts'
@@ -25,10 +25,13 @@ export interface NodeDrawingExtent extends Point {
 }
 
 const PADDING = 3
+/** The space beside another node's icon, for its halo. A closer caption would also seem to belong to that node. */
+const CLIENT_MARGIN_EM = 0.7
 
 /**
  * Places a node's caption below it, or else beside or above it, wrapping or shortening lines if needed. Drops the last
- * lines if not all fit, and returns `undefined` if none does. It covers `links` only if it must, and `cracks` last.
+ * lines if not all fit, and returns `undefined` if none does. Only if it must, it covers `links`, then comes
+ * close to a client, and last covers `cracks`.
  */
 export function placeNodeCaption(
   wanted: readonly NodeCaptionLine[],
@@ -54,9 +57,13 @@ export function placeNodeCaption(
   }
 
   const avoiding = (areas: readonly OccupiedStageArea[], places = SIDES) => places.map((place) => ({ areas, place }))
+  const clients = occupied
+    .filter((area) => area.kind === 'client' && distanceToRect(area, node) > 0)
+    .map((area) => padRect(area, small * CLIENT_MARGIN_EM))
   const attempts = avoiding(occupied)
   if (cracks.length > 0) attempts.unshift(...avoiding([...occupied, ...cracks], [...SIDES, ...OFF_CENTER]))
-  if (links.length > 0) attempts.unshift(...avoiding([...occupied, ...cracks, ...links]))
+  if (clients.length > 0) attempts.unshift(...avoiding([...occupied, ...cracks, ...clients]))
+  if (links.length > 0) attempts.unshift(...avoiding([...occupied, ...cracks, ...clients, ...links]))
 
   for (let count = wanted.length; count > 0; count--) {
     const full = wanted.slice(0, count)
