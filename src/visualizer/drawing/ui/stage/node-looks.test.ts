@@ -49,6 +49,12 @@ test('no other style sheet has a variable for a state', () => {
   expect(rules.filter(({ body }) => variable.test(body))).toEqual([])
 })
 
+test('the graph’s monospaced text is not rounded to whole pixels, which would overflow its box', () => {
+  const monospaced = rules.filter(({ selector, body }) => selector.startsWith('.stage') && body.includes('--font-code'))
+
+  expect(new Set(monospaced.map(({ body }) => body.includes('geometricPrecision')))).toEqual(new Set([true]))
+})
+
 test('figures and the worksheet draw a cross on a crashed node only', () => {
   const countShapes = (look: 'plain' | 'crashed') => [
     drawNodeDisc(look, { x: 0, y: 0 }, 10).length,

@@ -16,3 +16,10 @@ test('a still picture shows the lost writes, unless it hides the outcome', async
   expect(shown.markup).toContain('10 writes lost')
   expect(hidden.markup).not.toContain('mark-plate')
 })
+
+test('the line to a plate passes below the nodes’ data, and the plate lies above it', async () => {
+  const { markup } = await renderStaticStage(run, advanceTestRunToMs(run, 9000).moment.at, BOX)
+  const parts = markup.match(/mark-connector|class="labels"|mark-plate/g)
+
+  expect([...new Set(parts)]).toEqual(['mark-connector', 'class="labels"', 'mark-plate'])
+})

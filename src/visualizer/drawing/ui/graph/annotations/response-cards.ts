@@ -131,8 +131,7 @@ function listWrappings(request: string, { small, minFontPx }: StageElementSizes)
     .filter((lines) => lines.length <= MAX_LINES[minFontPx ? 'onSlide' : 'usual'])
 }
 
-/** Some platforms round each character's width up to whole pixels. */
-const measureLine = (line: string, px: number): number => line.length * Math.ceil(textWidth('0', px, 'mono'))
+const measureLine = (line: string, px: number): number => textWidth(line, px, 'mono')
 
 class ResponseCard {
   private readonly group = new CachedSvgElement('g', 'reply').set('role', 'img')

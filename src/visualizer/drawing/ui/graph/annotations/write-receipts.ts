@@ -11,6 +11,9 @@ import { textWidth } from '../svg/text-width.ts'
 import { getConnectorPath } from './card-connector.ts'
 import { fitInTwoLines } from '#visualizer/scene/text/text-wrapping.ts'
 
+/** The space between a card's edge and its text, on each side. */
+const PADDING_EM = 0.4
+
 const formatCount = (count: number): string => `× ${count}`
 const countBadgeWidth = (count: number, small: number): number =>
   count > 1 ? textWidth(formatCount(count), small) + small : 0
@@ -111,7 +114,7 @@ class ReceiptCard {
     this.group.moveTo(rect.left, rect.top)
     this.connector.set('d', owner ? getConnectorPath(owner, rect, sizes) : '')
     this.paper.setRounded({ width, height })
-    const inner = width - small * 0.8
+    const inner = width - 2 * PADDING_EM * small
     // A compact card has space only for the acknowledgement.
     const isCompact = height < small * 2
     this.drawText(isCompact ? { ...receipt, requestTexts: [], count: 1 } : receipt, inner, width, small)
@@ -131,7 +134,7 @@ class ReceiptCard {
       (requestTexts[0] ?? '').split(' ', 1).filter((word) => word.length > 2 && fits(word, 2))
     const heights = [[1.2], [1.7, 2.95], [1.1, 2.2, 3.25]][lines.length] ?? []
     const put = (text: CachedSvgElement<'text'>, row: number, content: string) =>
-      text.setTextAt(content, small * 0.6, small * (heights[row] ?? 0), small)
+      text.setTextAt(content, small * PADDING_EM, small * (heights[row] ?? 0), small)
     for (const [i, text] of this.requestLines.entries()) put(text, i, lines[i] ?? '')
     put(this.ackLine, lines.length, ackTexts.find((content) => textWidth(content, small) <= inner) ?? '')
     this.drawCount(candidates[0] ? count : 1, width, small)

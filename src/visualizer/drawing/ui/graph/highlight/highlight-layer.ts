@@ -12,7 +12,7 @@ import type { StageFrame } from '../frame-diff.ts'
 import type { CachedSvgElement } from '../svg/cached-element.ts'
 import { KeyedJoin } from '../svg/keyed-join.ts'
 import { textWidth } from '../svg/text-width.ts'
-import { PlateView } from './plate.ts'
+import { PlateConnectorView, PlateView } from './plate.ts'
 import { ConflictLineView, MessageArrowView, RingView } from './strokes.ts'
 
 interface StageParts {
@@ -36,6 +36,7 @@ export class HighlightLayer {
   private readonly drawRings: DrawMarks<HighlightLayout['rings']>
   private readonly drawArrows: DrawMarks<HighlightLayout['arrows']>
   private readonly drawConflicts: DrawMarks<HighlightLayout['conflicts']>
+  private readonly drawConnectors: DrawMarks<HighlightLayout['plates']>
   private readonly drawPlates: DrawMarks<HighlightLayout['plates']>
   private last: (HighlightInput & HighlightLayout) | undefined
 
@@ -44,6 +45,7 @@ export class HighlightLayer {
     this.drawConflicts = createJoin(conflictLayer, () => new ConflictLineView(getAnimator()))
     this.drawArrows = createJoin(conflictLayer, () => new MessageArrowView())
     this.drawRings = createJoin(conflictLayer, () => new RingView())
+    this.drawConnectors = createJoin(conflictLayer, () => new PlateConnectorView())
     this.drawPlates = createJoin(calloutLayer, ({ isEarlier }) => new PlateView(isEarlier ? undefined : getAnimator()))
   }
 
@@ -67,6 +69,7 @@ export class HighlightLayer {
     this.drawConflicts(placed.conflicts, strokeWidth)
     this.drawArrows(placed.arrows, strokeWidth)
     this.drawRings(placed.rings, strokeWidth)
+    this.drawConnectors(placed.plates, strokeWidth)
     this.drawPlates(placed.plates, strokeWidth)
     return placed.areas
   }

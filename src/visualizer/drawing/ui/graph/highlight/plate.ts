@@ -12,10 +12,26 @@ const CROWN_GLYPH_WIDTH = 40
 /** A lost value can be read for this long before it is struck out. */
 const READING_MS = 250
 
-/** The words of a mark, with a line to the node or message that they are about. */
+const getLookAttributes = ({ look, isEarlier = false }: PlacedPlate) => ({
+  'data-mark-look': look,
+  'data-earlier': String(isEarlier),
+})
+
+/** The line from a plate to the node or message that it is about. */
+export class PlateConnectorView {
+  private readonly group = new CachedSvgElement('g', 'mark')
+  private readonly line = this.group.add('path', 'mark-line mark-connector')
+  readonly element = this.group.node
+
+  draw(plate: PlacedPlate, strokeWidth: number): void {
+    this.group.setAll(getLookAttributes(plate))
+    this.line.set('d', formatPolyline(plate.connector)).setRounded({ 'stroke-width': strokeWidth * 0.7 })
+  }
+}
+
+/** The words of a mark. */
 export class PlateView {
   private readonly group = new CachedSvgElement('g', 'mark mark-plate')
-  private readonly connector = this.group.add('path', 'mark-line')
   private readonly body = this.group.add('g', 'mark-body')
   private readonly box = this.body.add('rect', 'mark-box')
   private readonly crown = this.body.addLazy('path', 'mark-crown').set('d', crownGlyph)
@@ -33,10 +49,10 @@ export class PlateView {
     })
   }
 
-  draw({ is, look, isEarlier = false, center, shape, connector }: PlacedPlate, strokeWidth: number): void {
+  draw(plate: PlacedPlate, strokeWidth: number): void {
+    const { is, center, shape } = plate
     const { x, y } = shape.halfSize
-    this.group.setAll({ 'data-is': is, 'data-mark-look': look, 'data-earlier': String(isEarlier) })
-    this.connector.set('d', formatPolyline(connector)).setRounded({ 'stroke-width': strokeWidth * 0.7 })
+    this.group.setAll({ 'data-is': is, ...getLookAttributes(plate) })
     this.body.moveTo(center.x, center.y)
     this.box.setRounded({ x: -x, y: -y, width: 2 * x, height: 2 * y, rx: strokeWidth * 1.3 })
     this.drawContent(shape)

@@ -124,9 +124,9 @@ export class PacketRenderer {
   private dragOffset: Point = { x: 0, y: 0 }
   private readonly group = new CachedSvgElement('g', 'target packet').setAll({ role: 'button', tabindex: -1 })
   private readonly tail = this.group.add('line', 'tail')
-  private readonly labelFrame = this.group.addLazy('path', 'label-frame')
   private readonly hit = this.group.add('rect', 'hit')
   private readonly body = this.group.add('rect', 'body')
+  private readonly labelFrame = this.group.addLazy('path', 'label-frame')
   private readonly text = this.group.add('text', 'pill')
   private readonly pauseIcon = this.group.addLazy('path', 'hold-icon')
   private readonly number = this.group.addLazy('text', 'number')
@@ -197,8 +197,6 @@ export class PacketRenderer {
     const rim = lerpPoint(center, edge, halfSize.x / Math.max(halfSize.x, distance(center, edge)))
     const outline = rectToPolygon(rect).map(formatSvgPoint).join(' ')
     this.labelFrame.set('d', `M${formatSvgPoint(rim)} ${formatSvgPoint(edge)}M${outline}Z`)
-    // The frame is added when it is first shown, and must not cover the text.
-    if (this.labelFrame.node.nextSibling !== this.text.node) this.text.node.before(this.labelFrame.node)
   }
 
   /** Draws the tail behind the packet along its link, no longer than the distance travelled. */

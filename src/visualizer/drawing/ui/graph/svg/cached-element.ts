@@ -2,6 +2,19 @@ import { roundToTenth } from '#visualizer/drawing/rounding.ts'
 
 type Tag = 'g' | 'path' | 'circle' | 'rect' | 'line' | 'text' | 'polyline'
 
+/** The order in which elements were created. */
+const ranks = new WeakMap<Node, number>()
+let nextRank = 0
+
+const getRank = (node: Node): number => ranks.get(node) ?? -1
+
+/** Attaches a node below the siblings that were created after it. */
+function insertInOrder(parent: Element, node: Node): void {
+  let next = parent.firstChild
+  while (next && getRank(next) < getRank(node)) next = next.nextSibling
+  parent.insertBefore(node, next)
+}
+
 /** An SVG element that caches its attributes and writes to the DOM only when a value changes. */
 export class CachedSvgElement<T extends Tag = Tag> {
   readonly node: SVGElementTagNameMap[T]
@@ -12,6 +25,7 @@ export class CachedSvgElement<T extends Tag = Tag> {
   constructor(tag: T, className: string) {
     this.node = document.createElementNS('http://www.w3.org/2000/svg', tag)
     this.node.setAttribute('class', className)
+    ranks.set(this.node, nextRank++)
   }
 
   add<U extends Tag>(tag: U, className: string): CachedSvgElement<U> {
@@ -23,7 +37,7 @@ export class CachedSvgElement<T extends Tag = Tag> {
     return child
   }
 
-  /** Creates a child that is attached to the DOM only when it is first shown. For rarely used elements. */
+  /** Creates a child that is attached to the DOM only when it is first shown, at the place that `add` would give it. */
   addLazy<U extends Tag>(tag: U, className: string): CachedSvgElement<U> {
     const child = new CachedSvgElement(tag, className)
     child.pendingParent = this.node
@@ -66,7 +80,7 @@ export class CachedSvgElement<T extends Tag = Tag> {
   show(isVisible: boolean): this {
     if (this.pendingParent) {
       if (!isVisible) return this
-      this.pendingParent.append(this.node)
+      insertInOrder(this.pendingParent, this.node)
       this.pendingParent = undefined
     }
     return this.set('visibility', isVisible ? 'inherit' : 'hidden')
