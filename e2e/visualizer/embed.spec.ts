@@ -8,7 +8,7 @@ import { test } from '../pages/test.ts'
 import { embedFrame, embedAnswers, embedButton, embedScrubber, embedNextSteps } from '../pages/embed.ts'
 import { findAxeViolations } from '../pages/layout-checks.ts'
 import { notice, openApp, waitUntilReady, openShareSection } from '../pages/app-shell.ts'
-import { embedCode, getShareLink } from '../pages/share.ts'
+import { embedCode, getShareLink, STALE_READ } from '../pages/share.ts'
 import { history } from '../pages/inspector.ts'
 import { expectDown, node } from '../pages/stage.ts'
 import { skipToVerdict, answers, question } from '../pages/narration.ts'
@@ -23,10 +23,16 @@ test('an embed shows the scenario’s space-time diagram, and the graph on reque
   await expect(node(page, 'S1')).toBeVisible()
 })
 
-test('an embed at a sandbox’s address shows that sandbox', async ({ page }) => {
+test('an embed at a sandbox’s address shows that sandbox, and its requests only if it is tall', async ({ page }) => {
   await openApp(page, 'algorithms/raft/?embed=1')
   await expect(page).toHaveTitle('Raft · Faultline')
   await expect(node(page, 'S5')).toBeVisible()
+
+  await page.goto('about:blank')
+  await openApp(page, STALE_READ.replace('#', '?embed=1#'))
+  await expect(page.locator('.request-strip')).toBeVisible()
+  await page.setViewportSize({ width: 640, height: 400 })
+  await expect(page.locator('.request-strip')).toBeHidden()
 })
 
 test.describe('the example page', () => {
