@@ -140,9 +140,13 @@ test('a clicker’s start button keeps the slide, and the screen stays on', asyn
 })
 
 test('a lecture skips what it cannot download, and Back ends it', async ({ page }) => {
-  await page.route(/assets\/cross-region-failover-/, (route) => route.abort())
+  let failDownload = () => {}
+  const failure = new Promise<void>((resolve) => (failDownload = resolve))
+  await page.route(/assets\/cross-region-failover-/, (route) => failure.then(() => route.abort()))
   await openApp(page, 'teach/present/')
   await page.getByRole('button', { name: 'Present: Real outages' }).click()
+  await expect(page.locator('[data-download=loading]')).toHaveText('')
+  failDownload()
   await expect(page.getByText('Not ready offline')).toBeVisible()
 
   await expect(async () => {

@@ -11,7 +11,7 @@ import { usePlayerState, useWorkspace } from '#visualizer/player/ui/state/usePla
 import type { DownloadStatus } from './usePrefetch.ts'
 
 const downloadTexts: Readonly<Record<DownloadStatus, string>> = {
-  loading: 'Downloading…',
+  loading: '',
   failed: 'Not ready offline',
   ready: 'Ready offline',
 }
