@@ -62,7 +62,7 @@ describe('a replica that lacks a commit (§4.1.3)', () => {
   test('holds the read until its safe time has reached the timestamp', () => {
     const result = run(withAllRules(lagging))
     expect(getNotes(result, 'waitsForLog')).toMatchObject([{ ts: 20, safe: 0 }])
-    expect(result.outcomes()).toEqual(['ok@4', 'ok@36'])
+    expect(result.outcomes()).toEqual(['ok@4', 'ok@16'])
     expect(getReads(result, 'c2')).toEqual([2])
   })
 

@@ -18,13 +18,13 @@ export const scenario: Scenario<NoteName> = {
     'S1 to S3 store x. All clocks are exact, so ε = 0. Every message takes 1 ms. Unlike in Spanner, writes read nothing, ε is constant, and readers always choose their own timestamp. A generic replicated log with empty records replaces Paxos and its leases.',
   card: { minutes: 5, needs: ['spanner-read-only-transactions'], terms: ['safe time', 'read-only transaction'] },
   protocol: 'spanner',
-  knobs: { epsilonMs: 0, resendMs: 30 },
+  knobs: { epsilonMs: 0, resendMs: 10 },
   rulesOff: ['wait-for-log'],
   nodes: 3,
   clients: 2,
   network: { delayMs: [1, 1], clientDelayMs: [1, 1] },
   seed: 1,
-  endMs: 60,
+  endMs: 40,
   pace: 3,
   workload: [
     { atMs: 9, client: 'c1', op: 'write', key: 'x', value: 2 },
@@ -32,7 +32,7 @@ export const scenario: Scenario<NoteName> = {
   ],
   script: [
     { atMs: 0, do: 'cut', from: 'n1', to: 'n2' },
-    { atMs: 50, do: 'heal' },
+    { atMs: 30, do: 'heal' },
   ],
   stage: {
     diagram: true,
@@ -79,13 +79,13 @@ export const scenario: Scenario<NoteName> = {
         stops: [
           { when: 23, say: 'S2’s safe time is 0, so it holds the read at 20. Its ADVANCE does not reach the leader.' },
           {
-            when: 56.5,
-            say: 'The link has healed. S2 has applied the commit at 10, and an empty record with timestamp 52. Its safe time is now above 20, so Ben gets x = 2.',
+            when: 36.5,
+            say: 'The link has healed. S2 has applied the commit at 10, and an empty record with timestamp 32. Its safe time is now above 20, so Ben gets x = 2.',
           },
         ],
       },
       expect: [{ check: 'strict-serializable', holds: true }],
-      price: { words: 'Ben’s read takes 36 ms instead of 2 ms, although it needs no lock.' },
+      price: { words: 'Ben’s read takes 16 ms instead of 2 ms, although it needs no lock.' },
     },
   ],
 }
