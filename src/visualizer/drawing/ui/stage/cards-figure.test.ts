@@ -9,6 +9,7 @@ import { Run } from '#engine/run/run.ts'
 import type { Figure } from '#visualizer/scene/figures/figure.ts'
 import { getTextRect } from '#visualizer/scene/figures/marks.ts'
 import { isRectWithin, rectAround, rectsOverlap } from '#visualizer/scene/layout/geometry.ts'
+import { getNodeRect, getStageBounds } from '#visualizer/scene/layout/nodes/extents.ts'
 import { layOutSmallCluster } from '#visualizer/scene/layout/stage-layout.ts'
 import type { StageViewport } from '#visualizer/scene/layout/stage-sizes.ts'
 import { getFigure, loadFigure } from './figure-registry.ts'
@@ -123,4 +124,12 @@ test('a figure shows only the past after the playhead has moved back', async () 
   const early = getFigureAt(run, 72).description
   expect(getFigureAt(run, 300).description).not.toBe(early)
   expect(getFigureAt(run, 72).description).toBe(early)
+})
+
+test('ZooKeeper’s three clients fit into a low embed', { tags: 'slow' }, async () => {
+  const box = { width: 640, height: 200, scale: 1 }
+  const { positions, sizes } = draw(await createRun('zookeeper'), 0, box)
+  const rects = ['c1', 'c2', 'c3'].map((id) => getNodeRect({ ...positions.get(id)!, client: true }, sizes))
+
+  expect(rects.filter((rect) => !isRectWithin(rect, getStageBounds(box)))).toEqual([])
 })

@@ -109,11 +109,17 @@ function placeNodes(nodes: readonly NodeLayoutInput[], box: StageViewport, area:
   const sizes = getStageElementSizes(radius, box)
   const points = placeServers(radius)
 
-  // Clients alternate between the left and the right edge, between the first server and the last ones.
+  // Clients alternate between the left and the right edge. On a wide stage, they stay above the other servers' cards.
   const inset = sizes.client + em * (isWide(box) ? 4 : 1.2)
+  const rowHeight = 2 * sizes.client + 2 * em
+  const lastRow = Math.ceil(clients.length / 2) - 1
+  const firstServerY = points[0]?.y ?? 0
+  const firstRowY = isWide(box)
+    ? Math.max(firstServerY - lastRow * rowHeight, sizes.client + em)
+    : firstServerY - radius
   const placeClient = (i: number): Point => ({
     x: i % 2 === 0 ? inset : box.width - inset,
-    y: (points[0]?.y ?? 0) - (isWide(box) ? 0 : radius) + Math.floor(i / 2) * (2 * sizes.client + 2 * em),
+    y: firstRowY + Math.floor(i / 2) * rowHeight,
   })
 
   const positions = new Map([
