@@ -234,6 +234,10 @@ test('a main diagram leaves room for the state table, and fits a phone', async (
   expect(left!.x + left!.width).toBeLessThanOrEqual(right!.x + 1)
   await page.setViewportSize(phone.viewport)
   await expect(diagram.getByRole('button', { name: 'P3', exact: true })).toBeInViewport({ ratio: 0.9 })
+  const [lanes, legend] = await Promise.all(
+    ['.figure-pane', '.spacetime-text'].map((part) => diagram.locator(part).boundingBox()),
+  )
+  expect(lanes!.y + lanes!.height).toBeLessThanOrEqual(legend!.y + 1)
   expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBe(0)
 })
 

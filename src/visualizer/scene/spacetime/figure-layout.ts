@@ -51,6 +51,8 @@ export const NARROW_PX = 600
 export const MIN_FONT_PX = 11
 const COLUMN_EM = { min: 4.4, max: 32, text: 6.6, fixedFont: 8.5 }
 const LANE_SPACING_EM = { min: 1.6, max: 18, narrowMax: 26 }
+/** Lanes that are this far apart have room for the labels of messages. */
+export const LABELED_SPACING_EM = 2.6
 /** A typical message in real time is at least this wide. */
 const MIN_HOP_EM = 1.05
 
@@ -128,33 +130,40 @@ function getTimeScale({ model, extent, em }: Figure, width: number): number {
 }
 
 /** A low view has room for few labels above and below its lanes. */
-function isLow({ model: { lanes }, view, em }: Figure): boolean {
-  const minHeightEm = view.isCausal ? lanes.length * 3.2 + 6 : lanes.length * 2.7 + 9.8
-  return view.height < em * minHeightEm
+function isLow(figure: Figure): boolean {
+  const { model, view, em } = figure
+  const { length } = model.lanes
+  if (view.isCausal) return view.height < em * (length * 3.2 + 6)
+
+  // The lanes are rounded to whole pixels, and their font may be rounded up.
+  const lanesPx = (length - 1) * Math.ceil(LABELED_SPACING_EM * Math.round(em))
+  return view.height < lanesPx + Math.round(em) * (FULL_TOP_MARGIN_EM + getFullBottomMarginEm(figure))
 }
+
+const FULL_TOP_MARGIN_EM = 5.2
 
 /** The room above the first lane, for headings or labels. */
 function getTopMarginEm(figure: Figure): number {
   if (figure.view.isCausal) return figure.extent.headingRows * 1.15 + (isLow(figure) ? 1.2 : 2.4)
-  return isLow(figure) ? 3.2 : 5.2
+  return isLow(figure) ? 3.2 : FULL_TOP_MARGIN_EM
 }
 
 /** The room below the last lane, for its labels and the legend. */
 function getBottomMarginEm(figure: Figure): number {
   const { model, view, isNarrow } = figure
-  const hasOwnLegend = Boolean(model.plan.scenario.stage?.legend)
+  if (!isLow(figure)) return getFullBottomMarginEm(figure)
+
+  // On a slide, the last lane's details are larger.
+  if (view.minFontPx) return 3.1
+
+  const hasLegend = view.isCausal || Boolean(model.plan.scenario.stage?.legend)
+  return hasLegend && !isNarrow ? 3 : 2
+}
+
+function getFullBottomMarginEm({ view }: Figure): number {
   const labelsEm = view.isCausal ? 3.6 : 6.4
-
-  // On a slide, the legend has its own row, and the last lane's details are larger.
-  if (view.minFontPx) return isLow(figure) ? 3.1 : labelsEm
-
-  if (isLow(figure)) {
-    const hasLegend = view.isCausal || hasOwnLegend
-    return hasLegend && !isNarrow ? 3 : 1.8
-  }
-
-  const narrowLegendEm = hasOwnLegend ? 2.8 : 1.4
-  return labelsEm + (isNarrow ? narrowLegendEm : 0.8)
+  // On a slide, the legend has its own row.
+  return view.minFontPx ? labelsEm : labelsEm + 0.8
 }
 
 /**

@@ -19,6 +19,7 @@ import {
   DIAGRAM_FADED_OPACITY,
   getDiagramIconScale,
   lanesHaveRoomForLabels,
+  lanesHaveRoomForNotes,
   getMinFontPx,
   type PaintInput,
 } from './input.ts'
@@ -49,7 +50,7 @@ export function paintNodeEvents(pen: DrawingBackend, input: PaintInput, labels: 
 /** Places the labels of each step in real time, above or below its lane. The name of an event is above, and has priority. */
 export function placeNoteLabels(input: PaintInput, labels: LabelPlacer): void {
   const { model, coords, now } = input
-  if (input.isDense || !lanesHaveRoomForLabels(input)) return
+  if (input.isDense || !lanesHaveRoomForNotes(input)) return
 
   const marks = model.marksBetween(coords.left / coords.scale, Math.min(now, coords.right / coords.scale))
   const steps = groupBy(marks, ({ event, node }) => `${event.step} ${node}`)
@@ -92,6 +93,12 @@ interface LabelBlock extends SpaceTimeEventMarker {
   readonly kind: ReturnType<typeof getLabelKind>
 }
 
+/** Returns how far a label moves toward its own lane, so that it does not seem to belong to a close neighbor. */
+function getLabelInset(input: PaintInput): number {
+  const { coords, fontSize } = input
+  return lanesHaveRoomForLabels(input) ? 0 : fontSize * 1.3 - coords.laneSpacing * 0.42
+}
+
 /** `from` and `to` are halfway to the lane's previous and next labels. */
 function placeBlock(
   input: PaintInput,
@@ -104,10 +111,11 @@ function placeBlock(
   const x = event.at * coords.scale
   const y = getLaneY(coords, node) ?? -Infinity
   const gap = fontSize * 0.5
+  const inset = getLabelInset(input)
   const getPositions = (size: number, aligns: readonly number[], shift = 0, isAbove = isName) => {
     const width = getLabelWidth(text, size, textWidth)
-    const above = y - shift - fontSize * 1.05 - (text.split('\n').length - 1) * size * LINE_HEIGHT
-    const below = y + shift + fontSize * 0.85 + size * 0.8
+    const above = y + inset - shift - fontSize * 1.05 - (text.split('\n').length - 1) * size * LINE_HEIGHT
+    const below = y - inset + shift + fontSize * 0.85 + size * 0.8
     const baselines = isAbove ? [above] : hasName ? [below] : [below, above]
     // A centered label makes way for its neighbors, as long as it stays over its event.
     const centered = clamp(Math.max(from + gap, Math.min(x - width / 2, to - gap - width)), x - width, x)

@@ -10,7 +10,7 @@ import {
 import type { MessageArrow } from '#visualizer/scene/spacetime/message-arrows.ts'
 import type { Highlight } from '#visualizer/scene/highlight.ts'
 import type { Rect } from '#visualizer/scene/layout/geometry.ts'
-import { MIN_FONT_PX } from '#visualizer/scene/spacetime/figure-layout.ts'
+import { LABELED_SPACING_EM, MIN_FONT_PX } from '#visualizer/scene/spacetime/figure-layout.ts'
 import type { TextMeasure } from '#visualizer/drawing/text-fit.ts'
 import type { DiagramPalette } from './palette.ts'
 
@@ -84,7 +84,11 @@ export const shrinkFont = (input: PaintInput, byPx: number): number =>
 
 /** Whether the lanes are far enough apart for the labels of messages and events. */
 export const lanesHaveRoomForLabels = ({ coords, fontSize }: PaintInput): boolean =>
-  coords.laneSpacing >= fontSize * 2.6
+  coords.laneSpacing >= fontSize * LABELED_SPACING_EM
+
+/** A figure also labels the steps on closer lanes, because those labels are its subject. */
+export const lanesHaveRoomForNotes = (input: PaintInput): boolean =>
+  input.coords.isFigure ? input.coords.laneSpacing >= input.fontSize * 2 : lanesHaveRoomForLabels(input)
 
 /** Returns the scale for glyphs: 1 at a 13 px font, and less if the lanes are close together. */
 export const getDiagramIconScale = ({ fontSize, coords }: PaintInput): number =>

@@ -2,6 +2,7 @@ import { beforeAll, expect, test, vi } from 'vitest'
 import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
 import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
 import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { applyScenarioVariant } from '#engine/simulator/scenario/parser.ts'
 import { Run } from '#engine/run/run.ts'
 import { hasPreview } from '#visualizer/scene/spacetime/diagram-model.ts'
 import { sizes, draw, getTexts } from './testing/drawn-texts.ts'
@@ -78,4 +79,19 @@ test('NTP’s δ follows from the timestamps in the diagram, even while the cloc
   )
   // Each of the five labels is rounded to 0.1 ms.
   expect(Math.abs(delay - (t4 - t1 - (t3 - t2)))).toBeLessThanOrEqual(0.25)
+})
+
+test.each([
+  ['a phone', { width: 390, height: 260, scale: 1 }],
+  ['a slide', { width: 1030, height: 437, scale: 1, minFontPx: 20 }],
+])('on %s, the eight lanes of Spanner keep their timestamps', async (_, size) => {
+  const scenario = { ...(await loadScenario('spanner-prepared-transactions')), endMs: 15 }
+  expect(getTexts(await draw(scenario, size)).map(({ text }) => text)).toContain('prepare @7')
+})
+
+test('a slide shows a held read of Spanner from its request to its response', async () => {
+  const scenario = applyScenarioVariant(await loadScenario('spanner-safe-time'), 'fixed')
+  const slide = { width: 1030, height: 520, scale: 1, minFontPx: 20 }
+  const texts = getTexts(await draw(scenario, slide)).map(({ text }) => text)
+  expect(texts).toEqual(expect.arrayContaining(['[10, 10] → @10', '[20, 20] → @20', 'x = 2']))
 })

@@ -1,11 +1,7 @@
 import type { Player } from '#visualizer/player/player.ts'
 import { getAwaitedTimer } from '#visualizer/scene/focus/focus.ts'
 import { getTimeRange } from '#visualizer/scene/spacetime/coordinates.ts'
-import {
-  getVisibleArrows,
-  lanesHaveRoomForLabels,
-  type PaintInput,
-} from '#visualizer/timeline/spacetime/paint/input.ts'
+import { getVisibleArrows, lanesHaveRoomForNotes, type PaintInput } from '#visualizer/timeline/spacetime/paint/input.ts'
 import type { LabelPlacer } from '#visualizer/timeline/spacetime/paint/label-placer.ts'
 import { paintSpaceTimeDiagram } from '#visualizer/timeline/spacetime/paint/painter.ts'
 import { textWidth } from '#visualizer/drawing/ui/graph/svg/text-width.ts'
@@ -71,7 +67,7 @@ export class SpaceTimePainter {
 
     const { left, scale, isFigure } = input.coords
     // A new event's label may displace others anywhere in the view.
-    const mayMoveLabels = !input.isDense && lanesHaveRoomForLabels(input) && after.eventCount !== before.eventCount
+    const mayMoveLabels = !input.isDense && lanesHaveRoomForNotes(input) && after.eventCount !== before.eventCount
     const canPatch = !isFigure && !mayMoveLabels && hasSameSettings(before, after)
     this.paintFrom(canPatch ? Math.max(left, Math.floor(this.openSince * scale) - OVERHANG_PX) : left, input)
   }
