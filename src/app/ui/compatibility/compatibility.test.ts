@@ -15,7 +15,7 @@ import { openLinkedWorkspace } from '#visualizer/player/ui/state/workspace.ts'
 
 /** Opens what each release wrote. If a test fails, change the code and not the files: users have copies of them. */
 
-const versions = ['1.0', '1.1', '1.2', '1.3', '1.4']
+const versions = ['1.0', '1.1', '1.2', '1.3', '1.4', '1.5']
 
 const read = (name: string): string => readFileSync(new URL(name, import.meta.url), 'utf8')
 const readLines = (name: string): string[] => read(name).trimEnd().split('\n')
@@ -50,7 +50,7 @@ test('every page, setting, rule and check keeps its name', async () => {
   const lists = await Promise.all([...protocolIds.map(listProtocolNames), ...sandboxSlugs.map(listSandboxNames)])
   const names = new Set([...getSitePages().map(({ path }) => `page ${path}`), ...lists.flat()])
   // Versions 1.2 and 1.4 have added no names.
-  const published = ['1.0', '1.1', '1.3'].flatMap((version) => readLines(`${version}/names.txt`))
+  const published = ['1.0', '1.1', '1.3', '1.5'].flatMap((version) => readLines(`${version}/names.txt`))
   expect(published.filter((name) => !names.has(name))).toEqual([])
 })
 
