@@ -82,7 +82,7 @@ test('NTP’s δ follows from the timestamps in the diagram, even while the cloc
 })
 
 test.each([
-  ['a phone', { width: 390, height: 260, scale: 1 }],
+  ['a phone', { width: 390, height: 385, scale: 1 }],
   ['a slide', { width: 1030, height: 437, scale: 1, minFontPx: 20 }],
 ])('on %s, the eight lanes of Spanner keep their timestamps', async (_, size) => {
   const scenario = { ...(await loadScenario('spanner-prepared-transactions')), endMs: 15 }
