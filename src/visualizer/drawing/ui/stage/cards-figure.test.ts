@@ -133,3 +133,10 @@ test('ZooKeeper’s three clients fit into a low embed', { tags: 'slow' }, async
 
   expect(rects.filter((rect) => !isRectWithin(rect, getStageBounds(box)))).toEqual([])
 })
+
+test.each([240, 480])('at a height of %i, Chi’s badge is clear of the row of ZooKeeper’s followers', async (height) => {
+  const box = { width: (height * 8) / 3, height, scale: 1 }
+  const { positions, sizes } = draw(await createRun('zookeeper-lock'), 0, box)
+
+  expect(Math.abs(positions.get('c3')!.y - positions.get('n3')!.y)).toBeGreaterThan(sizes.radius + sizes.client)
+})

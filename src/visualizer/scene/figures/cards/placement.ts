@@ -15,7 +15,12 @@ import { CROWN_HEIGHT, getNodeRect, getStageBounds } from '../../layout/nodes/ex
 import type { NodePlacement } from '../../layout/nodes/placement.ts'
 import type { NodeLayoutInput } from '../../layout/partition/columns.ts'
 import { layOutAt } from '../../layout/stage-layout.ts'
-import { getMaxNodeRadius, getStageElementSizes, type StageViewport } from '../../layout/stage-sizes.ts'
+import {
+  getMaxNodeRadius,
+  getStageElementSizes,
+  type StageElementSizes,
+  type StageViewport,
+} from '../../layout/stage-sizes.ts'
 import type { FigureLayout } from '../figure.ts'
 import { touchesCrack } from '../marks.ts'
 import { getCardFontPx, getCardHeight, isWide, measureWrapping, type CardCanvas } from './card.ts'
@@ -109,14 +114,11 @@ function placeNodes(nodes: readonly NodeLayoutInput[], box: StageViewport, area:
   const sizes = getStageElementSizes(radius, box)
   const points = placeServers(radius)
 
-  // Clients alternate between the left and the right edge. On a wide stage, they stay above the other servers' cards.
+  // Clients alternate between the left and the right edge.
   const inset = sizes.client + em * (isWide(box) ? 4 : 1.2)
   const rowHeight = 2 * sizes.client + 2 * em
-  const lastRow = Math.ceil(clients.length / 2) - 1
-  const firstServerY = points[0]?.y ?? 0
-  const firstRowY = isWide(box)
-    ? Math.max(firstServerY - lastRow * rowHeight, sizes.client + em)
-    : firstServerY - radius
+  const stackHeight = (Math.ceil(clients.length / 2) - 1) * rowHeight
+  const firstRowY = getFirstClientY(points, stackHeight, sizes, box, em)
   const placeClient = (i: number): Point => ({
     x: i % 2 === 0 ? inset : box.width - inset,
     y: firstRowY + Math.floor(i / 2) * rowHeight,
@@ -127,6 +129,23 @@ function placeNodes(nodes: readonly NodeLayoutInput[], box: StageViewport, area:
     ...clients.map(({ id }, i) => [id, placeClient(i)] as const),
   ])
   return { sizes, positions }
+}
+
+/** On a wide stage, further rows of clients avoid the height of the last servers, where cards and badges would collide. */
+function getFirstClientY(
+  servers: readonly Point[],
+  stackHeight: number,
+  { radius, client }: StageElementSizes,
+  box: StageViewport,
+  em: number,
+): number {
+  const firstY = servers[0]?.y ?? 0
+  if (!isWide(box)) return firstY - radius
+
+  const hasLowerServers = servers.some(({ y }) => y > firstY + radius)
+  if (hasLowerServers) return Math.max(firstY - stackHeight, client + em)
+
+  return Math.min(firstY, box.height - stackHeight - client - 2.2 * em)
 }
 
 const listAngles = (count: number): readonly number[] =>
