@@ -56,6 +56,13 @@ test('a scenario shows its fix and its panels without the network', async ({ pag
   await press(page, 'PageDown')
   expect(await toast(page).allTextContents()).not.toContainEqual(expect.stringContaining('end of the lecture'))
 
+  await test.step('the black screen returns to the run with the fix', async () => {
+    await press(page, 'b')
+    await expect(page.locator('.black-screen')).toBeFocused()
+    await press(page, 'b')
+    await expect(comparePanes(page).last().locator(':focus')).toBeAttached()
+  })
+
   const qrButton = (await openDrawer(page, 'Share')).getByRole('button', { name: 'Show QR code' })
   await expect(qrButton).toBeDisabled()
   await expect(qrButton).toHaveAccessibleDescription(/^Phones cannot open this page/)

@@ -36,7 +36,8 @@ export function installFocusRestorer(): () => void {
     // Browsers blur a hidden or disabled element only at the next paint.
     const isElsewhere = activeElement !== last && activeElement !== body && activeElement !== null
     if (isElsewhere || !last || isUsable(last)) return
-    const stage = document.querySelectorAll('.page-stage [tabindex="0"]')
+    // Focusing the other run of a comparison would switch to it.
+    const stage = document.querySelectorAll('.page-stage [tabindex="0"]:not([data-shown="false"] *)')
     for (const element of [...recent.toReversed(), ...stage]) {
       if (!isUsable(element) || !(element instanceof HTMLElement || element instanceof SVGElement)) continue
       element.focus()
