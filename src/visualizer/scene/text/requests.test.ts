@@ -1,5 +1,11 @@
 import { expect, test } from 'vitest'
-import { nextUniqueWriteValue } from './requests.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import { formatRequest, nextUniqueWriteValue } from './requests.ts'
+
+test.each(['add', 'write', 'append', 'cas'])('a request that is only named %s keeps its label', (op) => {
+  const plan = { protocol: { operations: [{ op, label: 'Count one', takes: [] }] } } as unknown as RunPlan
+  expect(formatRequest({ op }, plan)).toBe('count one')
+})
 
 test('nextUniqueWriteValue exceeds all earlier values, including those of a CAS', () => {
   const operation = { op: 'any', label: 'Any', by: 'client', takes: ['value'] } as const

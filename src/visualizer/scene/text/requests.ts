@@ -118,7 +118,9 @@ function formatPlannedSteps({ txn = [] }: Request): string {
 function formatBySemantics({ op, key, value }: Request, operation: ProtocolOperationSpec | undefined) {
   // A write whose key the service assigns is shown as `insert Ana`, not as `3 = Ana`.
   const isKeyless = key === undefined && operation?.semantics === 'write' && !operation.takes.includes('key')
-  return isKeyless ? undefined : formatStandardOp(operation?.semantics ?? op, key ?? '', value)
+  // Without semantics and arguments, a user's `add` is not the standard operation.
+  const isNamesake = operation?.takes.length === 0 && !operation.semantics && (key ?? value) === undefined
+  return isKeyless || isNamesake ? undefined : formatStandardOp(operation?.semantics ?? op, key ?? '', value)
 }
 
 function formatWithLabel({ op, key, value }: Request, operation: ProtocolOperationSpec | undefined, plan: RunPlan) {
