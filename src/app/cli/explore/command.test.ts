@@ -36,6 +36,7 @@ test('explores the workload of a file, and names its bounds', async () => {
   const result = await explore(writeScenario(oneProposal), '--restarts', '1', '--outcomes')
   expect(result).toMatchObject({ status: 0, checked: ['validity'], bounds: { timeouts: 0, restarts: 1, crashes: 0 } })
   expect(result.outcomes.map(({ name }: { name: string }) => name)).toContain('red is chosen')
+  expect((await run(runExploreCommand, file, '--restarts', '1')).stdout).toMatch(/1 restart;.*no permanent crashes/s)
   const { stdout } = await run(runExploreCommand, file, '--timeouts', '0')
   expect(stdout).toMatch(/Larger cases were not checked.*Ana: propose red.*nothing here puts it at risk: “Agreement/s)
 })

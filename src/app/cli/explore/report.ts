@@ -250,8 +250,12 @@ function formatNoViolation({ outcome, whyIncomplete, cases, evidence, findings, 
   return evidence.stage ? `No final answer yet. ${text}` : `✓ ${text}`
 }
 
+const PERMANENT_CRASH_NOUNS = ['permanent crash', 'permanent crashes'] as const
+
 function formatBounds(bounds: Bounds): string {
-  const parts = Object.entries(bounds).map(([name, count]) => ({ count, nouns: boundNouns[name as keyof Bounds] }))
+  // A restart begins with a crash.
+  const nounsByBound = { ...boundNouns, ...(bounds.restarts > 0 && { crashes: PERMANENT_CRASH_NOUNS }) }
+  const parts = Object.entries(bounds).map(([name, count]) => ({ count, nouns: nounsByBound[name as keyof Bounds] }))
   const allowed = parts.flatMap(({ count, nouns }) => (count > 0 ? countWithNoun(count, ...nouns) : []))
   const excluded = parts.flatMap(({ count, nouns }) => (count > 0 ? [] : nouns[1]))
   return [
