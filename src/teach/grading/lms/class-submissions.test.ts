@@ -256,6 +256,7 @@ describe('invalid input', () => {
     [file('w.xlsx', 'PK'), /not a CSV file/],
     [file('w.csv', `${HEADER}\nParticipant 1,"Ana`), /w.csv, row 2/],
     [file('w.csv', 'a,b\n1,2'), /does not list any students/],
+    [file('w.csv', 'ana@email.example\nben@email.example'), /does not list any students/],
     [{ name: 'w.csv', bytes: new Uint8Array(20_000_001) }, /too large/],
   ])('rejects file %# with one error', (input, message) => {
     expect(() => readClassSubmissions([input])).toThrow(message)
@@ -298,4 +299,15 @@ describe('invalid input', () => {
       }),
     )
   })
+})
+
+test.each([
+  ['Email', 'ana@example.org', 'ben@example.org'],
+  ['id', 's1001', 's1002'],
+])('reads a class list whose only column is %s', (title, ana, ben) => {
+  const list = file('class.csv', `${title}\n${ana}\n${ben}\n`)
+  expect(readTexts(list, zip({ [`${ana}.txt`]: 'A', [`${ben}.txt`]: 'B' }))).toEqual([
+    [ana, 'A'],
+    [ben, 'B'],
+  ])
 })

@@ -322,7 +322,10 @@ function recognizeRoster(columns: Columns): Recognized | undefined {
   const idIndexes = [...new Set([...emails, ...titled(HEADERS.studentId)])]
   const feedbacks = titled(HEADERS.feedback)
   const textIndexes = where((cells, index) => hasLinks(cells) && !feedbacks.includes(index))
-  const hasHeader = !hasLinks(header) && header.length >= 2
+  // A single column may be a bare list, whose first student would be lost as the header.
+  const isTitledColumn = (title: string) =>
+    HEADERS.studentId.test(title) || (HEADERS.email.test(title) && !title.includes('@'))
+  const hasHeader = !hasLinks(header) && (header.length >= 2 || header.some(isTitledColumn))
   if (!hasHeader || idIndexes.length + textIndexes.length === 0) return undefined
 
   // Moodle starts with the first and the last name.

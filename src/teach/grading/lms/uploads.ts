@@ -100,7 +100,7 @@ const malformedRowError = (name: string, record: number) =>
 
 const noStudentsError = (name: string) =>
   new LmsFileError(
-    `${name} does not list any students. Use Moodle’s grading worksheet, Canvas’s gradebook export, or a table with a header and a column of email addresses or links.`,
+    `${name} does not list any students. Use Moodle’s grading worksheet, Canvas’s gradebook export, or a table with a header and a column of email addresses, ids or links.`,
   )
 
 function openArchive(file: LazyFile): LazyFile[] {
